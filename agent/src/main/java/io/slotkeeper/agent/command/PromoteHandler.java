@@ -66,7 +66,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     public Future<Outcome> handle(Order.Promote order, Permit permit) {
         return unheard(order)
                 .compose(unheard -> unheard.isEmpty()
-                        ? (unowned(order).isEmpty() ? Future.succeededFuture() : node.refresh())
+                        ? (node.isViewFresh() && unowned(order).isEmpty() ? Future.succeededFuture() : node.refresh())
                                 .compose(read -> promote(order, permit))
                         : Future.succeededFuture(Outcome.failed(
                                 "the node has not heard yet that slots " + unheard + " belong to another shard")));
@@ -111,6 +111,9 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         if (objection.isPresent()) {
             return promised(objection.get());
         }
+        if (!order.isFor(runId())) {
+            return Future.succeededFuture(Outcome.failed("the node is not known to be the process that was chosen"));
+        }
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
         boolean unannounced = !unowned(order).isEmpty();
@@ -127,6 +130,15 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                                     .map(forgotten -> outcome);
                 })
                 .onSuccess(outcome -> hasten());
+    }
+
+    /** Of the process at the other end of the connection; empty while it has not said so. */
+    private String runId() {
+        return node.state()
+                .view()
+                .filter(view -> node.isViewFresh())
+                .map(NodeView::runId)
+                .orElse("");
     }
 
     /** A node that has not seen most primaries for long goes on refusing writes for seconds after they are there. */

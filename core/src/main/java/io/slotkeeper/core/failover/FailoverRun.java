@@ -51,7 +51,7 @@ final class FailoverRun extends PromotionRun {
     private final Leases leases;
     private final long beganNanos;
     /** The candidate's process: one that comes after it may have started with older data. */
-    private final String candidateRun;
+    private String candidateRun;
 
     private boolean ordering;
     private boolean sealing;
@@ -308,11 +308,14 @@ final class FailoverRun extends PromotionRun {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " holds less than when it was chosen");
             return;
         }
+        if (candidateRun.isEmpty()) {
+            candidateRun = context.sight(candidate).runId();
+        }
         promoteSent = Optional.of(context.now());
         mayBeOrdered = true;
         long soon = context.now().nanosAfter(ATTEMPT_MILLIS);
         long notAfter = isLeaseOver(context.sight(former)) ? soon : Math.min(soon, wordCountsUntilNanos());
-        order(candidate, promotion(0, "", harmlessRun), notAfter, ATTEMPT_MILLIS, outcome -> {
+        order(candidate, promotion(0, candidateRun, harmlessRun), notAfter, ATTEMPT_MILLIS, outcome -> {
             ordering = false;
             promotionEnded(outcome);
         });
@@ -351,7 +354,9 @@ final class FailoverRun extends PromotionRun {
     /** One that is gone is given up by {@link #attendTo}. */
     private void promotionFailed(String why) {
         NodeSight sight = context.sight(candidate);
-        if (mayBePromoted && sight.isUp()) {
+        if (hasRestarted()) {
+            attendTo();
+        } else if (mayBePromoted && sight.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, why);
         } else if (!mayBePromoted && !sight.isGone()) {
             abort(AbortCode.PROMOTION_FAILED, why);

@@ -6,7 +6,6 @@ import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NoteBook;
 import io.slotkeeper.core.decide.Decision;
@@ -14,6 +13,7 @@ import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.FailoverPlanner;
 import io.slotkeeper.core.decide.GuardContext;
 import io.slotkeeper.core.decide.ReplicaRanking;
+import io.slotkeeper.core.decide.SkipReason;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -21,7 +21,6 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -37,13 +36,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Diagnoses shards and decides failovers. When more than one replica could be promoted, all of them are asked for fresh
- * reports first, for at most {@link #REFRESH_MILLIS}: their last ones may be a heartbeat old, and the one that is furthest
- * ahead loses the least.
- */
+/** Diagnoses shards and decides failovers. */
 public final class Failovers {
-    static final long REFRESH_MILLIS = 20;
 
     private final LoopContext context;
     private final Promotions promotions;
@@ -51,22 +45,11 @@ public final class Failovers {
     private final PrimaryProbes soundings;
     private final FailoverPlanner planner;
     private final NoteBook notes;
-    private final Map<String, Refresh> refreshes = new HashMap<>();
+    private final FreshReports freshReports;
     private final Map<String, Long> lastFailoverNanos = new HashMap<>();
     private final Map<String, Long> leaderlessSince = new HashMap<>();
     private final Map<String, Long> succeededSince = new HashMap<>();
     private final FailoverBackoff retreat;
-
-    /** Fresh reports of a shard's candidates that are on their way. */
-    private static final class Refresh {
-        private final long sinceNanos;
-        private int open;
-
-        Refresh(long sinceNanos, int open) {
-            this.sinceNanos = sinceNanos;
-            this.open = open;
-        }
-    }
 
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
@@ -75,6 +58,7 @@ public final class Failovers {
         this.promotions = promotions;
         this.planner = new FailoverPlanner(context.options().failover());
         this.notes = new NoteBook(context);
+        this.freshReports = new FreshReports(context, this::attendTo);
         this.retreat = new FailoverBackoff(context);
     }
 
@@ -108,8 +92,12 @@ public final class Failovers {
             if (!retreat.isResting(shard)) {
                 promote(view, promote);
             }
+        } else if (decision instanceof Decision.Skip skip && skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA) {
+            if (!freshReports.areAwaited(shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> whoCanBeAsked(view))) {
+                notes.skipped(shard.id(), decision);
+            }
         } else {
-            refreshes.remove(shard.id());
+            freshReports.forget(shard.id());
             notes.skipped(shard.id(), decision);
         }
     }
@@ -232,10 +220,11 @@ public final class Failovers {
     }
 
     private void promote(ShardView view, Decision.Promote decision) {
-        if (isWaitingForFreshReports(view)) {
+        if (freshReports.areAwaited(
+                view.shard().id(), FreshReports.Reason.SEVERAL_CANDIDATES, () -> contenders(view))) {
             return;
         }
-        refreshes.remove(view.shard().id());
+        freshReports.forget(view.shard().id());
         String text = decision.finding().text() + " " + decision.candidate().name() + " takes over shard "
                 + view.shard().id() + ".";
         NodeSight primary = view.primary();
@@ -256,26 +245,17 @@ public final class Failovers {
                 times);
     }
 
-    private boolean isWaitingForFreshReports(ShardView view) {
-        String shard = view.shard().id();
-        Refresh refresh = refreshes.get(shard);
-        if (refresh != null) {
-            return refresh.open > 0 && context.now().millisSince(refresh.sinceNanos) < REFRESH_MILLIS;
-        }
-        List<NodeSight> candidates = ranking(view).eligible();
-        if (candidates.size() < 2) {
-            return false;
-        }
-        Refresh started = new Refresh(context.now().nanos(), candidates.size());
-        refreshes.put(shard, started);
-        for (NodeSight candidate : candidates) {
-            context.send(candidate.node(), "", 0, new Order.Report(), Long.MAX_VALUE, REFRESH_MILLIS, outcome -> {
-                started.open--;
-                context.state().map().shard(shard).ifPresent(this::attendTo);
-            });
-        }
-        context.emit(new Effect.WakeUp(REFRESH_MILLIS));
-        return true;
+    private static List<NodeSight> whoCanBeAsked(ShardView view) {
+        return view.replicas().stream()
+                .filter(replica -> replica.agentAlive() && !replica.isSupplanted())
+                .toList();
+    }
+
+    /** The candidates, if there is a choice. */
+    private List<NodeSight> contenders(ShardView view) {
+        List<NodeSight> candidates =
+                view.replicas().size() < 2 ? List.of() : ranking(view).eligible();
+        return candidates.size() < 2 ? List.of() : candidates;
     }
 
     private ReplicaRanking ranking(ShardView view) {
@@ -302,7 +282,10 @@ public final class Failovers {
                 .collect(Collectors.toMap(s -> s.primary().zone(), s -> 1, Integer::sum));
         return new GuardContext(
                 since,
-                new GuardContext.Leader(silentHosts(), context.lagMillis(), leases.isLeadershipFresh()),
+                new GuardContext.Leader(
+                        context.view(shard).primary().agentAlive() ? 0 : silentHosts(),
+                        context.lagMillis(),
+                        leases.isLeadershipFresh()),
                 leases.leftMillis(shard.primary()),
                 primariesByZone,
                 barred(shard),
@@ -319,7 +302,7 @@ public final class Failovers {
         return barred;
     }
 
-    /** Share of the hosts from which no agent at all is heard. */
+    /** Share of the hosts from which no agent at all is heard. Of weight only against silence. */
     private double silentHosts() {
         Map<String, Boolean> silent = context.state().map().shards().stream()
                 .flatMap(Shard::nodes)

@@ -152,7 +152,9 @@ final class SwitchoverRun extends PromotionRun {
             undo(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
             return;
         }
-        promote(promotion(outcome.offset(), history.get(), context.sight(former).runId()));
+        String meant =
+                outcome.offset() > 0 ? history.get() : context.sight(candidate).runId();
+        promote(promotion(outcome.offset(), meant, context.sight(former).runId()));
     }
 
     private void promote(Order promotion) {

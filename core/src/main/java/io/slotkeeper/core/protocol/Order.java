@@ -80,8 +80,9 @@ public sealed interface Order
      * @param slots of the shard; it is promoted when it owns any of them, since it may not have heard of the last ones that came or went
      * @param others slots of other shards: what it takes for its shard's it would claim, and win, so it has to have heard first
      * @param minOffset replication offset to have received first, 0 when there is nothing to wait for
-     * @param history replication id that the offset belongs to: a replica that follows another primary in this moment has as many bytes of
-     *     other writes; empty for any
+     * @param history which data is meant, empty for any. With an offset, the replication id that it belongs to: a replica that follows another
+     *     primary in this moment has as many bytes of other writes. Without one, the run id of the process that was chosen, which agents of
+     *     0.1 pass over
      * @param harmlessRun process of the former primary that accepts no writes for certain: it is gone, or was fenced or
      *     paused by order; empty when its lease was waited out instead. A promise to that process need not be kept
      * @param timing how long the new primary may serve before it needs a lease, and how long promises last
@@ -103,6 +104,11 @@ public sealed interface Order
         public Promote {
             marks = List.copyOf(marks);
             formers = List.copyOf(formers);
+        }
+
+        /** Whether it was given for that process of the node: a later one may have started with older data. */
+        public boolean isFor(String runId) {
+            return minOffset > 0 || history.isEmpty() || history.equals(runId);
         }
 
         /** With no slot under migration, and nothing known of a former primary. */

@@ -353,6 +353,9 @@ public final class FakeAgent {
             guard.writesResumed();
         }
         if (order instanceof Order.Promote promote && !node.hung) {
+            if (!promote.isFor(node.runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
+                return Result.FAILED;
+            }
             guard.promoting(promote, command.guard());
             cluster.histories().promoting(node, command.guard());
         }

@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The shell around one control loop: hands every effect to the cluster and keeps it for the tests. */
 public final class FakeCoordinator implements Effect.Handler {
@@ -33,7 +35,7 @@ public final class FakeCoordinator implements Effect.Handler {
     private final ControlOptions options;
     private final FakeProcess process;
     private final List<Effect> effects = new ArrayList<>();
-    private final Map<NodeId, AgentReport> heard = new HashMap<>();
+
     private final Map<NodeId, String> deaf = new HashMap<>();
     private ControlLoop loop;
     private long tickDueNanos;
@@ -122,23 +124,23 @@ public final class FakeCoordinator implements Effect.Handler {
         loop = new ControlLoop(options);
         // Its clients wait until it has caught up (docs/design/consensus.md).
         shownVersion = 0;
-        heard.clear();
+
         deaf.clear();
         plan(TICK_MICROS);
     }
 
-    /** What it last heard of a node; null if nothing. */
-    AgentReport lastHeard(NodeId node) {
-        return heard.get(node);
+    /** What it knows of a node. An agent that has restarted is not believed while the process before it may still run. */
+    Optional<NodeView> lastHeard(NodeId node) {
+        return loop.overview(now()).nodes().stream()
+                .flatMap(status -> status.view().stream())
+                .filter(view -> view.id().equals(node))
+                .findFirst();
     }
 
     void heard(AgentReport report) {
         process.run(() -> {
             if (!isDeafTo(report)) {
-                // A message that was overtaken tells of a state before a restart.
-                report.view()
-                        .ifPresent(view ->
-                                heard.merge(view.id(), report, (a, b) -> b.sentNanos() >= a.sentNanos() ? b : a));
+
                 step(new ControlEvent.ReportReceived(report));
             }
         });

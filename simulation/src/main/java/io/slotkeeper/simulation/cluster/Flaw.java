@@ -28,6 +28,8 @@ public enum Flaw {
     EPOCHS_COLLIDE,
     /** Agents do not tell how old their nodes' data is. */
     DATA_NOT_TOLD,
+    /** An agent promotes a process that has started since another one was chosen. */
+    RESTART_NOT_NOTICED,
     /** Clocks run at rates that differ by more than the product assumes. */
     CLOCKS_DRIFT
 }

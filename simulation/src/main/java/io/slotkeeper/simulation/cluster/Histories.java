@@ -7,7 +7,6 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveWindow;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Rank;
@@ -21,8 +20,10 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import io.slotkeeper.simulation.redis.Write;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,10 +44,8 @@ public final class Histories implements FakeRedisCluster.Listener {
     private final FakeCluster cluster;
     private final Map<String, Write> last = new HashMap<>();
     private final Map<String, Election> elections = new HashMap<>();
-    /** A process that started so short a time ago may have been taken for the one before it. */
-    private static final long FAR_MORE = 2;
 
-    private static final long UNSEEN_NANOS = 500_000_000;
+    private static final long FAR_MORE = 2;
 
     private final Map<Election, Known> known = new HashMap<>();
     private final Map<NodeId, Guard> promotions = new HashMap<>();
@@ -55,6 +54,9 @@ public final class Histories implements FakeRedisCluster.Listener {
 
     /** Shards whose primary has lost its data, and nobody could be asked to save them. */
     private final Set<String> excused = new HashSet<>();
+
+    /** What nodes held before they came back with less. */
+    private final Map<NodeId, List<Write>> forgotten = new HashMap<>();
 
     private long acknowledged;
     private long lost;
@@ -90,13 +92,12 @@ public final class Histories implements FakeRedisCluster.Listener {
     /** A coordinator wants a record: what it knows at this moment is what it decides on. */
     void proposed(FakeCoordinator proposer, SlotMapRecord record) {
         if (record instanceof PrimaryElected elected) {
-            Optional<NodeView> view = Optional.ofNullable(
-                            proposer.lastHeard(elected.election().former()))
-                    .flatMap(AgentReport::view);
-            FakeNode candidate = cluster.redis().node(elected.election().candidate());
+            Optional<NodeView> view = proposer.lastHeard(elected.election().former());
+            String run = proposer.lastHeard(elected.election().candidate())
+                    .map(NodeView::runId)
+                    .orElse("");
             view.ifPresent(v -> known.putIfAbsent(
-                    elected.election(),
-                    new Known(v, candidate.runId, proposer.process().life(), proposer)));
+                    elected.election(), new Known(v, run, proposer.process().life(), proposer)));
         }
     }
 
@@ -127,11 +128,14 @@ public final class Histories implements FakeRedisCluster.Listener {
         }
     }
 
-    /** Its primary had come back without data and taken some writes since: whoever has far more keeps it ({@code Coverage}). */
+    /** Its primary had come back without data and taken some writes since: whoever has what it lost, or far more, keeps that ({@code Coverage}). */
     private void givenUpForMore(Election election) {
         Write held = cluster.redis().node(election.candidate()).data;
         Write promised = last.get(election.shard());
-        if (number(held) > FAR_MORE * number(promised)) {
+        boolean bringsBack = forgotten.getOrDefault(election.former(), List.of()).stream()
+                .anyMatch(before -> !Write.holds(promised, Write.common(before, held)));
+        if (number(held) > FAR_MORE * number(promised)
+                || (bringsBack && cluster.redis().node(election.former()).syncHeld)) {
             lost += number(promised) - number(Write.common(promised, held));
             last.put(election.shard(), held);
         }
@@ -227,9 +231,8 @@ public final class Histories implements FakeRedisCluster.Listener {
     private void checkReported(Election election, FakeNode node) {
         Known decision = known.get(election);
         // A later leader knows neither the process that was chosen nor what the former primary had said.
-        boolean unseen = cluster.nanos() - node.startedNanos < UNSEEN_NANOS;
-        boolean decided =
-                decision != null && !unseen && (decision.run().equals(node.runId) || decision.isStillLed(cluster));
+
+        boolean decided = decision != null && (decision.run().equals(node.runId) || decision.isStillLed(cluster));
         NodeView former = decided ? decision.former() : null;
         boolean comparable = former != null
                 && former.replicationId().equals(node.formerReplicationId)
@@ -242,6 +245,7 @@ public final class Histories implements FakeRedisCluster.Listener {
 
     @Override
     public void forgot(FakeNode node, boolean mayBeLost) {
+        forgotten.computeIfAbsent(node.id, id -> new ArrayList<>()).add(node.held);
         String shard = shardOf(node);
         if (mayBeLost || isAloneWithOldData(node)) {
             excused.add(shard);

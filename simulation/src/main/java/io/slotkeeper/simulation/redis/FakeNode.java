@@ -92,7 +92,7 @@ public final class FakeNode {
     /** What agents have noted in its data. */
     public Lineage lineage = Lineage.NONE;
     /** What it held when its process ended. */
-    Write held;
+    public Write held;
     /** Clients' writes in the socket of a hung process. */
     int queuedWrites;
     /** Something of the replication stream is on its way to it. */

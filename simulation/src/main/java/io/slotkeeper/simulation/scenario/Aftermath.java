@@ -27,6 +27,10 @@ final class Aftermath {
     static final long READY_MILLIS = 60_000;
     private static final long DECISION_MILLIS = 1_000;
     private static final long LOOK_MILLIS = 20;
+
+    /** To describe the cluster takes longer than to run it for as long. */
+    private static final long STATUS_MILLIS = 200;
+
     private static final long SETTLED_NANOS = 300_000_000;
 
     private final FakeCluster cluster;
@@ -152,6 +156,7 @@ final class Aftermath {
                     takeDrainsBack();
                     return cluster.map().shards().stream().allMatch(this::isWritable);
                 },
+                LOOK_MILLIS,
                 WRITABLE_MILLIS);
         require(
                 writable,
@@ -200,6 +205,7 @@ final class Aftermath {
                     resumeOperations();
                     return hasChosenData() && cluster.isReady() && SlotFaults.isSettled(cluster);
                 },
+                STATUS_MILLIS,
                 READY_MILLIS);
         require(
                 ready,
@@ -208,13 +214,13 @@ final class Aftermath {
                         + cluster.consensus().state().operations());
     }
 
-    private boolean await(BooleanSupplier condition, long millis) {
+    private boolean await(BooleanSupplier condition, long everyMillis, long millis) {
         long end = cluster.nanos() + millis * 1_000_000;
         while (!condition.getAsBoolean()) {
             if (cluster.nanos() >= end) {
                 return false;
             }
-            cluster.run(LOOK_MILLIS);
+            cluster.run(everyMillis);
         }
         return true;
     }

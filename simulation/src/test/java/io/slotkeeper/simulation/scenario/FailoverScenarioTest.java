@@ -106,7 +106,7 @@ class FailoverScenarioTest {
                         cluster.shard("s2").slots(),
                         SlotSet.all().minus(cluster.shard("s2").slots()),
                         0,
-                        "",
+                        replica.node().runId(),
                         runBefore,
                         LeaseTiming.defaults(),
                         List.of(),

@@ -279,6 +279,23 @@ class SwitchoverScenarioTest {
         assertThat(old.node().isPaused(cluster.nanos())).isFalse();
     }
 
+    /** Nobody is there to fence the old primary when its pause ends; that no two nodes accept writes is checked after every step. */
+    @ParameterizedTest
+    @EnumSource(names = {"OBEY", "DONE_BUT_REPLY_LOST", "FAIL", "LOST"})
+    void agentThatDiesWhileItsPrimaryIsPausedLeavesOneWriter(Reaction promotion) {
+        replica.next(OrderType.PROMOTE, promotion);
+        cluster.request(SWITCHOVER);
+        assertThat(cluster.runUntil(() -> old.node().isPaused(cluster.nanos()), 50))
+                .isTrue();
+
+        old.stop();
+        cluster.run(10_000);
+
+        boolean promoted = promotion == Reaction.OBEY || promotion == Reaction.DONE_BUT_REPLY_LOST;
+        assertThat(cluster.primaryOf("s1")).isEqualTo(promoted ? replica : old);
+        assertThat(cluster.write("s1", 1)).isTrue();
+    }
+
     @Test
     void leadershipLostAnswersTheRequest() {
         long request = cluster.request(SWITCHOVER);

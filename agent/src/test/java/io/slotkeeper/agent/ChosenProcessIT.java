@@ -1,0 +1,52 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** An order to promote is for one process of a real server. */
+class ChosenProcessIT {
+
+    @Test
+    void aReplicaThatHasRestartedSinceItWasChosenIsNotPromoted() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
+            harness.formPair();
+            String chosen = harness.view(1).runId();
+            harness.redis.server(0).kill9();
+            harness.redis.server(1).kill9();
+            harness.redis.server(1).restart();
+            String present =
+                    harness.awaitView(1, view -> !view.runId().equals(chosen)).runId();
+
+            CommandReply refused = promote(harness, chosen);
+
+            assertThat(refused.result()).isEqualTo(CommandReply.Result.FAILED);
+            assertThat(refused.text()).contains("process that was chosen");
+            assertThat(refused.report().view().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
+            assertThat(promote(harness, present).result()).isEqualTo(CommandReply.Result.DONE);
+        }
+    }
+
+    /** An agent that has just started wants to be asked again. */
+    private static CommandReply promote(AgentHarness harness, String runId) {
+        Order order = new Order.Promote(
+                SlotSet.all(),
+                SlotSet.empty(),
+                0,
+                runId,
+                harness.view(0).runId(),
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of());
+        return Awaitility.await()
+                .until(() -> harness.order(1, order), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
+    }
+}
