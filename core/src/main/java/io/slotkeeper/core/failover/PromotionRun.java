@@ -10,7 +10,6 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.FormerPrimary;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -129,12 +128,12 @@ abstract class PromotionRun {
                 .toList();
     }
 
+    /** One that is cut off or down comes back with what it claimed last. */
     private SlotSet claimedBy(String owner) {
         return context.state()
                 .map()
                 .shard(owner)
                 .map(from -> context.sight(from.primary()))
-                .filter(sight -> sight.isUpAs(NodeRole.PRIMARY))
                 .flatMap(NodeSight::view)
                 .map(NodeView::slots)
                 .orElse(SlotSet.empty());

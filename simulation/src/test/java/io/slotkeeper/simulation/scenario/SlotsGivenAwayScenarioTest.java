@@ -7,9 +7,12 @@ import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
@@ -60,6 +63,33 @@ class SlotsGivenAwayScenarioTest {
         assertThat(lost).isEmpty();
         assertThat(cluster.primaryOf("s2")).isNotEqualTo(target);
         assertThat(cluster.primaryOf("s2").node().slots().containsAll(SLOTS)).isTrue();
+    }
+
+    /** The source comes back with its claim; the successor has to pass that before it takes the slots. */
+    @Test
+    void theTargetsSuccessorTakesNoSlotsThatASilentSourceStillClaims() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        cluster.isolate(source);
+        cluster.run(700);
+
+        cluster.crash(cluster.primaryOf("s2"));
+
+        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+                .isTrue();
+        assertThat(((Order.Promote) cluster.sent(Order.Promote.class)
+                                .get(0)
+                                .command()
+                                .order())
+                        .marks())
+                .isEmpty();
+        cluster.healNetwork();
+        assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 60_000))
+                .isTrue();
+        assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
     private static boolean hasSwitched(StagedCluster cluster) {
