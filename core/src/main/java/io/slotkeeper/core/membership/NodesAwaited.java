@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * nodes have joined    each follows its primary, has finished its first copy, and may be promoted
- * nodes have left      each that answers is empty and knows nobody, or is registered no more
+ * nodes have left      each that answers is empty and knows nobody, keeps its keys, or is registered no more
  * either               every node of the map that answers knows all others that do, and none that is not of the map, and all of
  *                      them name the same owners of slots
  * </pre>
@@ -70,7 +70,7 @@ public final class NodesAwaited {
                         .filter(node -> context.state().nodes().containsKey(node.id()));
         return nodes.filter(node -> context.state().map().shardOf(node.id()).isEmpty())
                 .map(context::sight)
-                .filter(sight -> sight.isUp() && !Formation.isFresh(sight))
+                .filter(sight -> sight.isUp() && !Formation.isFresh(sight) && !RetiredNodes.keepsItsKeys(sight))
                 .findFirst()
                 .map(sight -> sight.node().agent() + " has yet to leave the cluster");
     }

@@ -6,6 +6,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.NodeDropped;
 import java.util.HashMap;
@@ -28,6 +29,9 @@ public final class RetiredNodes {
     private final LoopContext context;
     private final Leases leases;
     private final Map<NodeId, Long> orderedNanos = new HashMap<>();
+
+    /** Each is noted once. */
+    private final Map<NodeId, String> refusals = new HashMap<>();
 
     public RetiredNodes(LoopContext context, Leases leases) {
         this.context = context;
@@ -53,12 +57,14 @@ public final class RetiredNodes {
             context.send(node, "", 0, new Order.Retire(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
                 String name = node.agent() + " (" + node.address() + ")";
                 if (outcome.done()) {
+                    refusals.remove(node.id());
                     context.note(
                             Effect.Note.Level.INFO,
                             "",
                             "NODE_RETIRED",
                             name + " was taken out of the cluster; it is empty and knows nobody.");
-                } else if (!outcome.text().isEmpty()) {
+                } else if (!outcome.text().isEmpty()
+                        && !outcome.text().equals(refusals.put(node.id(), outcome.text()))) {
                     context.note(
                             Effect.Note.Level.WARNING,
                             "",
@@ -67,6 +73,14 @@ public final class RetiredNodes {
                 }
             });
         }
+    }
+
+    /** A primary's keys may be the only ones of their kind: it stays as it is until people have looked at them. */
+    static boolean keepsItsKeys(NodeSight sight) {
+        return sight.isUpAs(NodeRole.PRIMARY)
+                && sight.view()
+                        .filter(view -> view.slots().isEmpty() && view.keys() > 0)
+                        .isPresent();
     }
 
     private boolean isDue(Node node) {

@@ -88,6 +88,22 @@ class MembershipScenarioTest {
     }
 
     @Test
+    void theRemovalOfANodeThatKeepsItsKeysEndsAndSaysSoOnce() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent hoarder = cluster.replicasOf("s1").get(0);
+        cluster.makeHoarder(hoarder, 100_000);
+
+        Operation removal = accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", hoarder.name()));
+
+        assertThat(awaitEnd(cluster, removal)).isEqualTo(OperationState.DONE);
+        cluster.run(10_000);
+        assertThat(hoarder.node().keys()).isEqualTo(100_000);
+        assertThat(cluster.log().state().history())
+                .filteredOn(entry -> entry.code().equals("NODE_NOT_RETIRED"))
+                .hasSize(1);
+    }
+
+    @Test
     void aNodeThatWasForgottenWhileItWasDownIsEmptiedWhenItComesBack() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent gone = cluster.replicasOf("s1").get(0);
