@@ -57,8 +57,8 @@ import org.slf4j.LoggerFactory;
 public final class Coordinator {
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
     private static final int HTTP_EVENT_LOOPS = 2;
-    /** More often than the JVM interprets a method before it compiles it. */
-    private static final int REHEARSED_ROUNDS = 250;
+    /** The JVM compiles a method when it has been called 256 times, and later while it has much else to compile. */
+    private static final int REHEARSED_ROUNDS = 400;
 
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_POLL_MILLIS = 20;

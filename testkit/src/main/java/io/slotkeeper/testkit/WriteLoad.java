@@ -23,7 +23,9 @@ import redis.clients.jedis.HostAndPort;
  * writable. Repeating a write whose outcome is unknown is harmless here: nobody else writes the key. Thread-safe.
  */
 public final class WriteLoad implements AutoCloseable {
-    private static final long POLL_NANOS = 200_000;
+    /** Writers take the times themselves; whoever waits for them must leave the processors to what is measured. */
+    private static final long POLL_NANOS = 5_000_000;
+
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
     private static final AtomicInteger NEXT_WRITER = new AtomicInteger();

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.declare.DeclaredKeeper;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -19,6 +20,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.MoveLimits;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -26,7 +28,9 @@ import io.slotkeeper.core.protocol.Rank;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -39,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class CommandExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(CommandExecutor.class);
 
+    /** So long after a change of roles clients have found the new primary. */
+    private static final long AFTERWARDS_MILLIS = 50;
+
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeWatch node;
@@ -50,7 +57,7 @@ public final class CommandExecutor {
     private final CommandGuard guard = new CommandGuard();
     private Future<?> turn = Future.succeededFuture();
     private Optional<Lines.Registration> registration = Optional.empty();
-    private boolean rehearsed;
+    private final Set<NodeRole> rehearsed = EnumSet.noneOf(NodeRole.class);
 
     /**
      * What the executor works with, apart from the node.
@@ -82,11 +89,13 @@ public final class CommandExecutor {
         registration = Optional.of(lines.answer(address, this::receive));
     }
 
-    /** The node may have answered: as soon as it does, a promotion is rehearsed. */
+    /** The node may have answered: a promotion is rehearsed once in each role that it is found in. */
     public void stateRead() {
-        if (!rehearsed && node.state().process() == ProcessState.UP) {
-            rehearsed = true;
-            new PromotionRehearsal(vertx, node).play();
+        NodeState state = node.state();
+        if (state.process() == ProcessState.UP
+                && state.view().isPresent()
+                && rehearsed.add(state.view().get().role())) {
+            vertx.setTimer(AFTERWARDS_MILLIS, calm -> new PromotionRehearsal(vertx, node).play());
         }
     }
 
@@ -184,7 +193,11 @@ public final class CommandExecutor {
     private CommandReply reply(GuardedOrder command, Outcome outcome, long start) {
         long micros = (System.nanoTime() - start) / 1000;
         // The leader, and so a client that waits for its shard, need not wait for that.
-        vertx.runOnContext(replied -> note(command, outcome, micros));
+        if (command.order() instanceof Order.Promote) {
+            vertx.setTimer(AFTERWARDS_MILLIS, calm -> note(command, outcome, micros));
+        } else {
+            vertx.runOnContext(replied -> note(command, outcome, micros));
+        }
         return new CommandReply(
                 command.id(),
                 outcome.result(),

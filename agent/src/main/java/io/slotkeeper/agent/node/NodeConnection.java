@@ -42,9 +42,17 @@ public final class NodeConnection implements NodeCommands {
 
         /** An attempt failed; the next one follows. */
         void failed(ConnectFailure failure, Throwable cause);
+
+        /** Whether another attempt is worth making now; if not, none is made before the next {@link #open()}. */
+        default boolean needsConnection() {
+            return true;
+        }
     }
 
     private static final long JUST_BROKEN_NANOS = 1_000_000_000;
+
+    /** No server is back so soon after its end, and meanwhile the processor is needed to replace it. */
+    static final long FAILOVER_MILLIS = 50;
     /** A timer of 1 ms takes several on a busy machine, and a process dies within some attempts. */
     private static final int ATTEMPTS_AT_ONCE = 10;
     /** Orders about many slots have several for each. */
@@ -70,6 +78,9 @@ public final class NodeConnection implements NodeCommands {
     /** The client library greets with HELLO instead of PING. */
     private boolean saysHello;
 
+    /** Neither open nor trying. */
+    private boolean resting = true;
+
     private boolean closed;
 
     /** @param tls counts for TCP only */
@@ -83,9 +94,11 @@ public final class NodeConnection implements NodeCommands {
         this.client = newClient();
     }
 
-    /** Starts connecting. */
+    /** Starts connecting, unless it is open or at it already. */
     public void open() {
-        connect();
+        if (resting) {
+            connect();
+        }
     }
 
     /** Gives the connection up for good. */
@@ -175,7 +188,8 @@ public final class NodeConnection implements NodeCommands {
     }
 
     private void connect() {
-        if (closed) {
+        resting = !listener.needsConnection();
+        if (closed || resting) {
             return;
         }
         long current = ++phase;
@@ -230,7 +244,7 @@ public final class NodeConnection implements NodeCommands {
         if (failure == ConnectFailure.PUT_OFF) {
             saysHello = !saysHello;
             discardClient();
-            later(saysHello ? 0 : timing.retry().toMillis());
+            later(saysHello ? 0 : timing.heartbeat().toMillis());
             return;
         }
         long pause = pauseMillis(failure);
@@ -242,10 +256,11 @@ public final class NodeConnection implements NodeCommands {
     }
 
     private long pauseMillis(ConnectFailure failure) {
+        long brokenNanos = brokenAt == 0 ? Long.MAX_VALUE : System.nanoTime() - brokenAt;
         if (failure == ConnectFailure.REFUSED) {
-            return timing.reconnect().toMillis();
+            return Math.max(timing.reconnect().toMillis(), FAILOVER_MILLIS - brokenNanos / 1_000_000);
         }
-        boolean justBroke = brokenAt != 0 && System.nanoTime() - brokenAt < JUST_BROKEN_NANOS;
+        boolean justBroke = brokenNanos < JUST_BROKEN_NANOS;
         if (failure != ConnectFailure.OTHER || !justBroke) {
             return timing.retry().toMillis();
         }

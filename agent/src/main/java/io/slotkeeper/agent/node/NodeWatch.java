@@ -55,6 +55,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         void probeAnswered(long nanos);
     }
 
+    private final Vertx vertx;
     private final AgentOptions options;
     private final AgentTiming timing;
     private final NodeConnection connection;
@@ -71,6 +72,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private Optional<ConnectFailure> obstacle = Optional.empty();
 
     private long fullProbeAt;
+    private long nextLook = -1;
     private long excusedUntil = System.nanoTime();
     /** On this connection something was answered. */
     private boolean answered;
@@ -80,6 +82,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private boolean complete;
 
     public NodeWatch(Vertx vertx, AgentOptions options, NodeSettings settings, Listener listener) {
+        this.vertx = vertx;
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
@@ -174,17 +177,19 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public Future<List<NodeReply>> runAndRead(List<Request> commands) {
-        List<Request> requests = new ArrayList<>(commands);
-        requests.addAll(NodeProbe.requests(NodeProbe.Depth.FULL));
-        return timed(requests, connection::run).map(replies -> {
-            take(replies.subList(commands.size(), replies.size()));
-            return replies.subList(0, commands.size());
+        Future<List<NodeReply>> done = connection.run(commands);
+        return timed(NodeProbe.requests(NodeProbe.Depth.FULL), connection::ask).compose(answers -> {
+            take(answers);
+            return done;
         });
     }
 
     private ProbeOutcome take(List<NodeReply> probeReplies) {
         ProbeOutcome outcome = probe.read(probeReplies);
         process = outcome.process();
+        if (process == ProcessState.LOADING) {
+            lookAgainSoon();
+        }
         complete = outcome.complete();
         brokenAt = Optional.empty();
         answered = true;
@@ -195,6 +200,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         notice(outcome.problem());
         listener.stateRead();
         return outcome;
+    }
+
+    /** A node that has read its data counts at once, not with the next heartbeat. */
+    private void lookAgainSoon() {
+        vertx.cancelTimer(nextLook);
+        nextLook = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
     }
 
     @Override
@@ -214,6 +225,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         process = ProcessState.UNKNOWN;
         answered = false;
         greeted = false;
+        complete = false;
         probe.newConnection();
         // A node that breaks off is told by broken().
         greet().onSuccess(done -> LOG.debug("The node at {} answers", options.redis()));
@@ -237,15 +249,20 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
         }
-        if (obstacle.filter(failure::equals).isEmpty()) {
-            obstacle = Optional.of(failure);
-            LOG.info("The node at {} cannot be reached ({}): {}", options.redis(), failure, reason(cause));
-        }
+
         // A server that was Redis before may refuse a connection too, for example when it has too many clients.
         if (failure == ConnectFailure.GARBAGE && view.isEmpty()) {
             notice(NodeProblem.NOT_REDIS);
         }
         listener.stateRead();
+        if (obstacle.filter(failure::equals).isEmpty()) {
+            obstacle = Optional.of(failure);
+            // A failover goes first.
+            vertx.setTimer(
+                    NodeConnection.FAILOVER_MILLIS,
+                    calm -> LOG.info(
+                            "The node at {} cannot be reached ({}): {}", options.redis(), failure, reason(cause)));
+        }
     }
 
     /** What is wrong with a certificate stands in the innermost one. */

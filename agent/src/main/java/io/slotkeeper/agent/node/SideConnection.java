@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A second connection to the node for what takes long: heartbeats, fences and promotions must not stand behind it. Opened
- * when it is first used. All on the agent's event loop.
+ * only while somebody waits for it: when the node has died, the processor belongs to the failover. All on the agent's event loop.
  */
 public final class SideConnection implements NodeCommands, NodeConnection.Listener {
     private final Vertx vertx;
@@ -26,6 +26,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     private final Optional<Credentials> credentials;
     private Optional<NodeConnection> connection = Optional.empty();
     private Promise<Void> ready = Promise.promise();
+    private int waiting;
 
     /** To the agent's own node. Opens nothing yet. */
     public SideConnection(Vertx vertx, AgentOptions options) {
@@ -52,13 +53,17 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     }
 
     private Future<NodeConnection> open() {
-        if (connection.isEmpty()) {
-            NodeConnection fresh = new NodeConnection(vertx, address, tls, timing, this);
-            connection = Optional.of(fresh);
-            fresh.open();
+        if (ready.future().succeeded()) {
+            return Future.succeededFuture(connection.orElseThrow());
         }
+        if (connection.isEmpty()) {
+            connection = Optional.of(new NodeConnection(vertx, address, tls, timing, this));
+        }
+        waiting++;
+        connection.get().open();
         long patience = timing.connectTimeout().toMillis();
         return TimeLimit.within(vertx, patience, ready.future())
+                .andThen(ended -> waiting--)
                 .map(v -> connection.orElseThrow())
                 .recover(e -> Future.failedFuture(
                         e instanceof TimeoutException
@@ -93,5 +98,10 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     @Override
     public void failed(ConnectFailure failure, Throwable cause) {
         // It is tried again; who waits gives up in time.
+    }
+
+    @Override
+    public boolean needsConnection() {
+        return waiting > 0;
     }
 }

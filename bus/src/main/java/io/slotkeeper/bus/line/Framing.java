@@ -39,7 +39,11 @@ public final class Framing {
 
     /** Sends one message, in order with those before. */
     public static void write(NetSocket socket, byte[] message) {
-        socket.write(
-                Buffer.buffer(HEADER + message.length).appendInt(message.length).appendBytes(message));
+        socket.write(append(Buffer.buffer(HEADER + message.length), message));
+    }
+
+    /** Adds one message to those that are to be sent together. */
+    static Buffer append(Buffer messages, byte[] message) {
+        return messages.appendInt(message.length).appendBytes(message);
     }
 }

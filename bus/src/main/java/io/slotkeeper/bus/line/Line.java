@@ -1,7 +1,9 @@
 package io.slotkeeper.bus.line;
 
 import io.slotkeeper.bus.line.LineFrame.Kind;
+import io.vertx.core.Context;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ final class Line {
 
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
 
+    private final Context context;
     private final NetSocket socket;
     private final Rights rights;
     private final int patience;
@@ -27,6 +30,9 @@ final class Line {
     /** Something was sent since the last tick, which says as much as {@link LineFrame#ALIVE}. */
     private boolean hasSpoken;
 
+    /** Messages of this turn of the event loop: a write costs both ends more than all else that they do with one. */
+    private Buffer unsent = Buffer.buffer();
+
     private boolean closing;
     private boolean refused;
 
@@ -36,7 +42,8 @@ final class Line {
      * @param rights of whoever is at the other end
      * @param patience ticks without a word after which nobody is there any more
      */
-    Line(NetSocket socket, Rights rights, int patience) {
+    Line(Context context, NetSocket socket, Rights rights, int patience) {
+        this.context = context;
         this.socket = socket;
         this.rights = rights;
         this.patience = patience;
@@ -58,14 +65,26 @@ final class Line {
 
     void write(LineFrame frame) {
         hasSpoken = true;
-        Framing.write(socket, frame.encode());
+        Framing.append(unsent, frame.encode());
+        flush();
     }
 
     /** Sends what may as well be lost, unless the other end does not even read what it got before. */
     void writeOrDrop(byte[] encoded) {
         if (!socket.writeQueueFull()) {
             hasSpoken = true;
-            Framing.write(socket, encoded);
+            if (unsent.length() == 0) {
+                context.runOnContext(turn -> flush());
+            }
+            Framing.append(unsent, encoded);
+        }
+    }
+
+    private void flush() {
+        if (unsent.length() > 0) {
+            Buffer messages = unsent;
+            unsent = Buffer.buffer();
+            socket.write(messages);
         }
     }
 
@@ -133,6 +152,7 @@ final class Line {
 
     void close() {
         closing = true;
+        flush();
         socket.close();
     }
 

@@ -179,8 +179,11 @@ final class Switchboard implements Lines {
         return newest.values();
     }
 
-    private void tell(Extension extension, byte[] message) {
-        serve(extension, message).onFailure(e -> LOG.error("A message could not be taken in", e));
+    /** Nobody waits for an answer, so this context is not woken again. */
+    private static void tell(Extension extension, byte[] message) {
+        extension.context().runOnContext(v -> Future.succeededFuture(message)
+                .compose(extension.answers())
+                .onFailure(e -> LOG.error("A message could not be taken in", e)));
     }
 
     /** Runs what is served here on its own context, and completes on this one. */
@@ -203,7 +206,7 @@ final class Switchboard implements Lines {
      * @param closed called when the line is gone, also when it never was of use
      */
     void connected(NetSocket socket, Rights rights, int patience, Predicate<String> introduced, Runnable closed) {
-        Line line = new Line(socket, rights, patience);
+        Line line = new Line(context, socket, rights, patience);
         lines.add(line);
         socket.closeHandler(v -> {
             disconnected(line);

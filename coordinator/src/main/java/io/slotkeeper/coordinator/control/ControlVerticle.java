@@ -14,7 +14,9 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.OutsideReport;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.request.Result;
 import io.vertx.core.Future;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +45,12 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     /** Two ticks are due. */
     private static final long BEHIND_NANOS = 2 * TICK_MILLIS * 1_000_000;
 
+    /** A promotion that takes longer waits for something else than a processor. */
+    private static final long PROMOTION_MILLIS = 30;
+
+    /** By then clients have turned to the new primary, too. */
+    private static final long RECOVERY_MILLIS = 60;
+
     private static final int TICKS_PER_OBSERVATION = 10;
     private static final Logger LOG = LoggerFactory.getLogger(ControlVerticle.class);
 
@@ -53,6 +62,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final PendingAnswers requests = new PendingAnswers();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
     private final Map<String, AgentReport> backlog = new LinkedHashMap<>();
+    private Announcements frames;
+    private Announcements notes;
     private CommandSender commands;
     private NodeProber prober;
     private LeadershipCheck leadership;
@@ -73,6 +84,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public Future<?> start() {
+        frames = new Announcements(vertx, PROMOTION_MILLIS);
+        notes = new Announcements(vertx, RECOVERY_MILLIS);
         commands = new CommandSender(ports.lines(), this::step);
         prober = new NodeProber(vertx, this::step);
         leadership = new LeadershipCheck(ports.lines(), ports, this::later);
@@ -80,49 +93,32 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         Rhythm.start(vertx, TICK_MILLIS, this::tick);
         ports.inbox().attach(context);
         leadership.serve();
-        ports.lines().hear(AddressNames.REPORTS, this::reported);
-        ports.lines().hear(AddressNames.OUTSIDE, this::toldOutside);
-        ports.lines().hear(AddressNames.DATA, this::toldOfData);
-        ports.lines().hear(AddressNames.CONDITIONS, this::conditionTold);
-        ports.lines().hear(AddressNames.NOTES, this::noted);
+        hear(AddressNames.REPORTS, message -> reported(AgentReport.decode(message)));
+        hear(AddressNames.OUTSIDE, message -> step(new ControlEvent.OutsideTold(OutsideReport.decode(message))));
+        hear(AddressNames.DATA, message -> step(new ControlEvent.DataTold(DataReport.decode(message))));
+        hear(
+                AddressNames.CONDITIONS,
+                message -> step(new ControlEvent.ConditionReceived(NodeCondition.decode(message))));
+        hear(AddressNames.NOTES, message -> step(new ControlEvent.NoteReceived(AgentNote.decode(message))));
         load.listen(ports.lines());
         return Future.succeededFuture();
     }
 
-    private void reported(byte[] message) {
-        try {
-            AgentReport report = AgentReport.decode(message);
-            if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
-                step(new ControlEvent.ReportReceived(report));
-            } else {
-                catchUp(report);
+    private void hear(String address, Consumer<byte[]> listener) {
+        ports.lines().hear(address, message -> {
+            try {
+                listener.accept(message);
+            } catch (MalformedEncodingException e) {
+                LOG.warn("Ignored a message to {} that cannot be read: {}", address, e.getMessage());
             }
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that is no report: {}", e.getMessage());
-        }
+        });
     }
 
-    private void toldOutside(byte[] message) {
-        try {
-            step(new ControlEvent.OutsideTold(OutsideReport.decode(message)));
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that names no outside address: {}", e.getMessage());
-        }
-    }
-
-    private void toldOfData(byte[] message) {
-        try {
-            step(new ControlEvent.DataTold(DataReport.decode(message)));
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that tells of no data: {}", e.getMessage());
-        }
-    }
-
-    private void conditionTold(byte[] message) {
-        try {
-            step(new ControlEvent.ConditionReceived(NodeCondition.decode(message)));
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that tells no node's condition: {}", e.getMessage());
+    private void reported(AgentReport report) {
+        if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
+            step(new ControlEvent.ReportReceived(report));
+        } else {
+            catchUp(report);
         }
     }
 
@@ -141,14 +137,6 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
                 (one, other) -> other.sequence() > one.sequence() ? other : one);
     }
 
-    private void noted(byte[] message) {
-        try {
-            step(new ControlEvent.NoteReceived(AgentNote.decode(message)));
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that is no note of an agent: {}", e.getMessage());
-        }
-    }
-
     private void tick() {
         long now = System.nanoTime();
         long lagMillis = Math.max(0, (now - lastTickNanos) / 1_000_000 - TICK_MILLIS);
@@ -157,7 +145,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         load.delayed(lagMillis);
         step(new ControlEvent.Tick(lagMillis));
         if (++ticks % TICKS_PER_OBSERVATION == 0) {
-            ClusterOverview overview = overview();
+            ClusterOverview overview = loop.overview(Clock.now());
             metrics.observe(overview);
             load.observe(overview, loop.state().history(), leading, ports.lines());
         }
@@ -174,8 +162,21 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         List<Effect> effects = loop.step(event, Clock.now());
         // What others wait for goes out before what only tells of it.
         effects.stream().filter(ControlVerticle::isWaitedFor).forEach(this::perform);
-        publishChange(event);
+        frames.make(() -> publishChange(event));
+        if (endsElection(event)) {
+            frames.release();
+        }
         effects.stream().filter(effect -> !isWaitedFor(effect)).forEach(this::perform);
+    }
+
+    private static boolean endsElection(ControlEvent event) {
+        return event instanceof ControlEvent.RecordApplied applied
+                && (applied.record() instanceof PrimaryActivated || applied.record() instanceof ElectionAborted);
+    }
+
+    private void announceAll() {
+        frames.release();
+        notes.release();
     }
 
     private static boolean isWaitedFor(Effect effect) {
@@ -201,6 +202,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     private void leads(boolean leads) {
+        announceAll();
         leading = leads;
         metrics.leads(leads);
         NoteLog.leadership(leads, term);
@@ -232,8 +234,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     void published(long version, long micros) {
         PrimaryActivated activated = unpublished.remove(version);
         if (activated != null) {
-            metrics.phase("publish", micros);
-            step(new ControlEvent.Published(activated.shard(), activated.epoch(), micros));
+            notes.make(() -> metrics.phase("publish", micros));
+            // One more commit, only for the history: not while clients turn to the new primary.
+            vertx.setTimer(
+                    RECOVERY_MILLIS,
+                    timer -> step(new ControlEvent.Published(activated.shard(), activated.epoch(), micros)));
         }
     }
 
@@ -246,6 +251,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     ClusterOverview overview() {
+        announceAll();
         return loop.overview(Clock.now());
     }
 
@@ -259,6 +265,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void answer(Effect.Answer effect) {
+        // Who has an answer finds the map that it speaks of.
+        announceAll();
         if (requests.answer(effect.requestId(), effect.result())) {
             leaderDrill.make(vertx, effect.result(), ports.log());
         }
@@ -274,6 +282,10 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
                 later(new ControlEvent.ProposalFailed(effect.record(), String.valueOf(failure.getMessage())));
             }
         });
+        if (effect.record() instanceof PrimaryElected) {
+            frames.hold();
+            notes.hold();
+        }
     }
 
     @Override
@@ -288,14 +300,24 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void note(Effect.Note effect) {
-        metrics.noted(effect.code());
-        NoteLog.write(effect, loop.state());
+        record(state -> {
+            metrics.noted(effect.code());
+            NoteLog.write(effect, state);
+        });
     }
 
     @Override
     public void promoted(Effect.Promoted effect) {
-        metrics.promoted(effect);
-        NoteLog.write(effect, loop.state());
+        record(state -> {
+            metrics.promoted(effect);
+            NoteLog.write(effect, state);
+        });
+    }
+
+    /** For the log and the metrics, with the state of now. */
+    private void record(Consumer<ClusterState> recording) {
+        ClusterState state = loop.state();
+        notes.make(() -> recording.accept(state));
     }
 
     @Override
@@ -315,6 +337,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public Future<?> stop() {
+        notes.release();
         requests.stop();
         return Future.succeededFuture();
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.publish;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
 import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,7 @@ public final class SlotMapPublisher {
         followers.forEach(Runnable::run);
         boolean leading = leads.getAsBoolean();
         if (!busShared || leading) {
-            bus.publish(ADDRESS, frame.toJson());
+            putOnBus(frame);
         }
         if (leading) {
             channels.forEach(channel -> channel.accept(frame));
@@ -134,7 +135,17 @@ public final class SlotMapPublisher {
      * died between a change and its publication.
      */
     public void leads() {
-        bus.publish(ADDRESS, snapshot().toJson());
+        putOnBus(snapshot());
+    }
+
+    /** That takes a look into the cluster's maps: streams that are served by the calling event loop go first. */
+    private void putOnBus(MapFrame frame) {
+        Context here = Vertx.currentContext();
+        if (here == null) {
+            bus.publish(ADDRESS, frame.toJson());
+        } else {
+            here.runOnContext(streamed -> bus.publish(ADDRESS, frame.toJson()));
+        }
     }
 
     /** The newest published map. */
