@@ -2,6 +2,7 @@ package io.slotkeeper.client;
 
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,19 +12,18 @@ import java.util.stream.Stream;
 
 /** Who serves which slot, at one version. Immutable and safe for any thread. */
 public final class SlotMap {
-    private static final SlotMap EMPTY = new SlotMap(0, Map.of());
+    private static final SlotMap EMPTY = new SlotMap(0, Map.of(), new String[KeySlot.SLOTS]);
 
     private final long version;
     private final Map<String, Shard> shards;
-    private final Shard[] owners;
 
-    private SlotMap(long version, Map<String, Shard> shards) {
+    /** Ids of shards, by slot. Shared between maps as long as no slot moves: commands wait while a failover is taken in. */
+    private final String[] owners;
+
+    private SlotMap(long version, Map<String, Shard> shards, String[] owners) {
         this.version = version;
         this.shards = shards;
-        this.owners = new Shard[KeySlot.SLOTS];
-        for (Shard shard : shards.values()) {
-            shard.slots().stream().forEach(slot -> owners[slot] = shard);
-        }
+        this.owners = owners;
     }
 
     /** Version 0, no shards: what there is before a coordinator has answered. */
@@ -40,7 +40,21 @@ public final class SlotMap {
         Map<String, Shard> all = new LinkedHashMap<>(shards);
         removed.forEach(all::remove);
         changed.forEach(shard -> all.put(shard.id(), shard));
-        return new SlotMap(next, all);
+        boolean moved = !removed.isEmpty() || !changed.stream().allMatch(this::keepsItsSlots);
+        return new SlotMap(next, all, moved ? ownersAmong(all.values()) : owners);
+    }
+
+    private boolean keepsItsSlots(Shard changed) {
+        Shard before = shards.get(changed.id());
+        return before != null && before.slots().equals(changed.slots());
+    }
+
+    private static String[] ownersAmong(Collection<Shard> shards) {
+        String[] owners = new String[KeySlot.SLOTS];
+        for (Shard shard : shards) {
+            shard.slots().ranges().forEach(range -> Arrays.fill(owners, range.first(), range.last() + 1, shard.id()));
+        }
+        return owners;
     }
 
     /** Grows by one with every change of the cluster. */
@@ -62,7 +76,7 @@ public final class SlotMap {
      * @throws IllegalArgumentException if the number is not a slot, 0 to 16383
      */
     public Optional<Shard> shardOf(int slot) {
-        return Optional.ofNullable(owners[SlotRange.checkSlot(slot)]);
+        return Optional.ofNullable(owners[SlotRange.checkSlot(slot)]).map(shards::get);
     }
 
     /** The shard that owns the slot of a key, hash tags considered. */

@@ -152,6 +152,7 @@ public final class SlotStream implements AutoCloseable {
             current = connection;
             link.open(coordinator, progress.version(), connection);
             listener.connected(coordinator);
+            FrameRehearsal.play();
             return connection.awaitEnd();
         } catch (RefusedException e) {
             return e.trouble();

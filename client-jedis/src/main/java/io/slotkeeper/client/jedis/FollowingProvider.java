@@ -32,8 +32,11 @@ final class FollowingProvider extends ClusterConnectionProvider {
     private final SlotMapSubscription slots;
     private final Duration patience;
     private final String zone;
-    private final Consumer<SlotMap> feeding = this::feed;
-    private SlotMap fed = SlotMap.empty();
+    private final Consumer<SlotMap> following = this::follow;
+    private volatile SlotMap followed = SlotMap.empty();
+
+    /** What Jedis's own table was last told. */
+    private volatile SlotMap fed = SlotMap.empty();
 
     FollowingProvider(JedisAdapter adapter) {
         super(adapter.nodes(), adapter.config(), adapter.pool());
@@ -41,13 +44,13 @@ final class FollowingProvider extends ClusterConnectionProvider {
         this.patience = adapter.policy().patience();
         this.zone = adapter.zone();
         slots.expect(idsOfNodes());
-        slots.addListener(feeding);
-        feed(slots.map());
+        slots.addListener(following);
+        follow(slots.map());
     }
 
     @Override
     public void close() {
-        slots.removeListener(feeding);
+        slots.removeListener(following);
         super.close();
     }
 
@@ -85,7 +88,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
     Connection connect(int slot, Waiting waiting) {
         while (true) {
             SlotMap map = slots.map();
-            Optional<Shard> shard = slots.live() ? map.shardOf(slot) : Optional.empty();
+            Optional<Shard> shard = isPushed() ? map.shardOf(slot) : Optional.empty();
             JedisConnectionException failure = null;
             if (shard.isEmpty() || !shard.get().failingOver()) {
                 try {
@@ -98,13 +101,14 @@ final class FollowingProvider extends ClusterConnectionProvider {
                     renewSlotCache();
                 }
             }
+            waiting.expectFailover();
             waiting.forNext(map, "no primary of slot " + slot + " can be reached", failure);
         }
     }
 
     @Override
     public Connection getReplicaConnectionFromSlot(int slot) {
-        Optional<Shard> shard = slots.live() ? slots.map().shardOf(slot) : Optional.empty();
+        Optional<Shard> shard = isPushed() ? slots.map().shardOf(slot) : Optional.empty();
         if (shard.isEmpty()) {
             return super.getReplicaConnectionFromSlot(slot);
         }
@@ -123,7 +127,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     @Override
     public HostAndPort getNode(int slot) {
-        return slot >= 0 && slots.live()
+        return slot >= 0 && isPushed()
                 ? slots.map()
                         .shardOf(slot)
                         .flatMap(Shard::primary)
@@ -136,14 +140,14 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     @Override
     public Map<String, ConnectionPool> getPrimaryNodes() {
-        return slots.live()
+        return isPushed()
                 ? pools(slots.map().shards().stream().map(Shard::primary).flatMap(Optional::stream))
                 : super.getPrimaryNodes();
     }
 
     @Override
     public Map<String, ConnectionPool> getNodes() {
-        return slots.live() ? pools(slots.map().nodes()) : super.getNodes();
+        return isPushed() ? pools(slots.map().nodes()) : super.getNodes();
     }
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {
@@ -158,7 +162,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
     /** What a redirecting node knows may be older than what was pushed: its table is asked for only when nothing is pushed. */
     @Override
     public void renewSlotCache(Connection node) {
-        if (!slots.live()) {
+        if (!isPushed()) {
             super.renewSlotCache(node);
         }
     }
@@ -168,20 +172,35 @@ final class FollowingProvider extends ClusterConnectionProvider {
         renewSlotCache(null);
     }
 
-    /** Jedis's own table is kept up to date, so that it goes on from there when the coordinators are away. */
-    private synchronized void feed(SlotMap map) {
-        for (Shard shard : map.shards()) {
-            Optional<Shard> before = fed.shard(shard.id());
-            if (before.filter(shard::servesAs).isPresent()) {
-                continue;
-            }
-            List<Integer> owned = shard.slots().stream().boxed().toList();
-            shard.primary().ifPresent(primary -> cache.assignSlotsToNode(owned, addressOf(primary)));
-            before.flatMap(Shard::primary)
-                    .filter(old -> !Optional.of(old).equals(shard.primary()))
-                    .ifPresent(old -> dropIdle(addressOf(old)));
+    /** If not, Jedis goes on from the last map. Its table is filled only then: that takes milliseconds, slot by slot. */
+    private boolean isPushed() {
+        boolean pushed = slots.live();
+        if (!pushed && fed != slots.map()) {
+            feed();
         }
-        fed = map;
+        return pushed;
+    }
+
+    private synchronized void feed() {
+        SlotMap map = slots.map();
+        if (fed != map) {
+            for (Shard shard : map.shards()) {
+                List<Integer> owned = shard.slots().stream().boxed().toList();
+                shard.primary().ifPresent(primary -> cache.assignSlotsToNode(owned, addressOf(primary)));
+            }
+            fed = map;
+        }
+    }
+
+    private void follow(SlotMap map) {
+        for (Shard shard : map.shards()) {
+            Optional<Node> before = followed.shard(shard.id()).flatMap(Shard::primary);
+            if (!before.equals(shard.primary())) {
+                before.ifPresent(old -> dropIdle(addressOf(old)));
+                shard.primary().ifPresent(primary -> cache.setupNodeIfNotExist(addressOf(primary)));
+            }
+        }
+        followed = map;
     }
 
     /** Connections to a node that has died look well until a command fails on them, and might have run. */

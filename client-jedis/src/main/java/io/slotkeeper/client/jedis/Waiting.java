@@ -49,6 +49,13 @@ final class Waiting {
         }
     }
 
+    /** The primary is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
+    void expectFailover() {
+        if (slots.live()) {
+            pause = Math.max(pause, LONGEST_PAUSE / 2);
+        }
+    }
+
     /** Throws if there is no patience left. */
     void check(String problem, Exception failure) {
         if (System.nanoTime() - begun >= patience.toNanos()) {

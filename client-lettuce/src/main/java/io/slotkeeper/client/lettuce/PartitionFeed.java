@@ -7,13 +7,15 @@ import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
+import io.slotkeeper.core.slot.SlotSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Says the slot map in Lettuce's words. A primary that was lost is left out for a moment: Lettuce then closes its connections, and sends
@@ -24,6 +26,10 @@ final class PartitionFeed {
 
     private final RedisURI settings;
     private final Map<String, Long> lostAt = new HashMap<>();
+
+    /** Nodes with nothing but slots, to be copied: Lettuce takes slots one by one otherwise, while commands wait. */
+    private final Map<SlotSet, RedisClusterNode> owners = new HashMap<>();
+
     private SlotMap map = SlotMap.empty();
 
     /** With the password, TLS settings and timeout of this address for all nodes. */
@@ -71,27 +77,41 @@ final class PartitionFeed {
     synchronized Partitions partitions() {
         long now = System.nanoTime();
         lostAt.values().removeIf(since -> now - since >= LEFT_OUT.toNanos());
-        Partitions partitions = new Partitions();
+        owners.keySet().retainAll(map.shards().stream().map(Shard::slots).collect(Collectors.toSet()));
+        List<RedisClusterNode> nodes = new ArrayList<>();
         for (Shard shard : map.shards()) {
             shard.primary().ifPresent(primary -> {
-                partitions.add(
-                        node(primary, null, shard.slots().stream().boxed().toList(), NodeFlag.UPSTREAM));
+                RedisClusterNode owner = owners.computeIfAbsent(shard.slots(), PartitionFeed::owning);
+                nodes.add(describe(owner.clone(), primary, null, NodeFlag.UPSTREAM));
                 shard.replicas().stream()
                         .filter(replica -> !lostAt.containsKey(replica.id()))
-                        .forEach(replica -> partitions.add(node(replica, primary.id(), List.of(), NodeFlag.REPLICA)));
+                        .forEach(replica ->
+                                nodes.add(describe(new RedisClusterNode(), replica, primary.id(), NodeFlag.REPLICA)));
             });
         }
-        partitions.updateCache();
+        // All at once: each addition builds the table of all slots anew.
+        Partitions partitions = new Partitions();
+        partitions.addAll(nodes);
         return partitions;
     }
 
-    private RedisClusterNode node(Node node, String primary, List<Integer> slots, NodeFlag role) {
+    private static RedisClusterNode owning(SlotSet slots) {
+        RedisClusterNode owner = new RedisClusterNode();
+        owner.setSlots(slots.stream().boxed().toList());
+        owner.setFlags(EnumSet.noneOf(NodeFlag.class));
+        return owner;
+    }
+
+    private RedisClusterNode describe(RedisClusterNode known, Node node, String primary, NodeFlag role) {
         RedisURI address = RedisURI.builder(settings)
                 .withHost(node.host())
                 .withPort(node.port())
                 .build();
-        Set<NodeFlag> flags = EnumSet.of(role);
-        RedisClusterNode known = new RedisClusterNode(address, node.id(), true, primary, 0, 0, 0, slots, flags);
+        known.setUri(address);
+        known.setNodeId(node.id());
+        known.setConnected(true);
+        known.setSlaveOf(primary);
+        known.setFlags(EnumSet.of(role));
         // Lettuce reads from no replica whose offset is 0: it would have no data yet.
         known.setReplOffset(1);
         return known;

@@ -89,6 +89,7 @@ final class Attempts<T> {
         if (primary.isPresent()) {
             send(map, client.nodes().at(primary.get().address()), Optional.empty());
         } else {
+            expectFailover();
             later(map, new IllegalStateException("slot " + slot + " has no primary"));
         }
     }
@@ -97,6 +98,7 @@ final class Attempts<T> {
     private void send(SlotMap map, Redis node, Optional<Command> first) {
         node.connect().onComplete(connected -> {
             if (connected.failed()) {
+                expectFailover();
                 later(map, connected.cause());
                 return;
             }
@@ -132,6 +134,9 @@ final class Attempts<T> {
                     client.nodes().at(address),
                     text.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
         } else {
+            if (!answered) {
+                expectFailover();
+            }
             later(map, cause);
         }
     }
@@ -140,6 +145,13 @@ final class Attempts<T> {
         return requests.stream()
                 .allMatch(
                         request -> Requests.mayRunTwice(request, client.policy().resend()));
+    }
+
+    /** The node is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
+    private void expectFailover() {
+        if (client.slots().live()) {
+            pause = Math.max(pause, LONGEST_PAUSE_MILLIS / 2);
+        }
     }
 
     private void later(SlotMap known, Throwable cause) {
