@@ -949,7 +949,7 @@ components:
             required: [keysPerSecond]
             additionalProperties: false
             properties:
-              keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000, description: '0: as many as possible'}
+              keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000, description: '0: as many as the nodes have time for; the maximum: at full speed'}
           example: {keysPerSecond: 1000}
   responses:
     Problem:

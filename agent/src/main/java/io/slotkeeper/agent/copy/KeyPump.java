@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.core.migrate.CopyPace;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,10 +29,7 @@ final class KeyPump {
     private static final byte[] FOR_EVER = {'0'};
     private static final byte[] LINE_BREAK = {'\r', '\n'};
 
-    /** Keys that are on their way at most. The node serves its clients between two parts of them. */
-    private static final int MOST_KEYS = 64;
-
-    private static final int FIRST_KEYS = 4;
+    /** The node serves its clients between two parts of so many keys. */
     private static final int PART = 16;
     /** About so many bytes are on their way at most. */
     private static final long MOST_BYTES = 512 * 1024;
@@ -49,6 +47,9 @@ final class KeyPump {
     private final NetSocket target;
     private final Supplier<Optional<byte[]>> next;
     private final Listener listener;
+    private final CopyPace pace;
+    private final AnswerTimer sourceTimer;
+    private final AnswerTimer targetTimer;
 
     private final Deque<byte[]> dumped = new ArrayDeque<>();
     private final ReplyLine sourceLine = new ReplyLine();
@@ -66,8 +67,6 @@ final class KeyPump {
 
     private Optional<Promise<Long>> question = Optional.empty();
     private double usualBytes = 1024;
-    /** Grows with every key that arrives: the first ones may be large. */
-    private long mostKeys = FIRST_KEYS;
 
     private long bytes;
     private boolean over;
@@ -75,11 +74,14 @@ final class KeyPump {
     /**
      * @param next the key to copy next, empty while there is none; then {@link #goOn} has to be called again
      */
-    KeyPump(NetSocket source, NetSocket target, Supplier<Optional<byte[]>> next, Listener listener) {
+    KeyPump(NetSocket source, NetSocket target, CopyPace pace, Supplier<Optional<byte[]>> next, Listener listener) {
         this.source = source;
         this.target = target;
         this.next = next;
         this.listener = listener;
+        this.pace = pace;
+        this.sourceTimer = new AnswerTimer(pace, CopyPace.Side.SOURCE);
+        this.targetTimer = new AnswerTimer(pace, CopyPace.Side.TARGET);
         source.handler(this::dumped);
         target.handler(this::restored);
         source.closeHandler(end -> fail("the connection to the node broke"));
@@ -106,7 +108,8 @@ final class KeyPump {
 
     /** Takes and sends keys, as many as may be on their way. */
     void goOn() {
-        long most = Math.max(1, Math.min(mostKeys, (long) (MOST_BYTES / usualBytes)));
+        long mostBytes = MOST_BYTES * pace.keys() / CopyPace.MOST_KEYS;
+        long most = Math.max(1, Math.min(pace.keys(), (long) (mostBytes / usualBytes)));
         long room = most - dumped.size() - open;
         if (over || question.isPresent() || room < Math.max(1, most / 4)) {
             return;
@@ -123,6 +126,7 @@ final class KeyPump {
         }
         if (!out.isEmpty()) {
             source.write(Dialogue.bufferOf(out));
+            sourceTimer.asked(dumped.size());
         }
     }
 
@@ -171,6 +175,7 @@ final class KeyPump {
         }
         if (!out.isEmpty() && !over) {
             target.write(Dialogue.bufferOf(out));
+            targetTimer.asked(open);
             if (target.writeQueueFull()) {
                 source.pause();
                 target.drainHandler(drained -> source.resume());
@@ -187,6 +192,7 @@ final class KeyPump {
             lifetimeMillis = sourceLine.number();
         } else {
             lifetimeKnown = false;
+            sourceTimer.answered();
             send(dumped.remove(), sourceLine.number(), out);
         }
     }
@@ -235,7 +241,8 @@ final class KeyPump {
             asked.complete(targetLine.number());
         } else {
             open--;
-            mostKeys = Math.min(MOST_KEYS, mostKeys + 1);
+            targetTimer.answered();
+            pace.arrived();
         }
     }
 

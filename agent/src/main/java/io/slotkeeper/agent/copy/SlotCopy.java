@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.migrate.CopyPace;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -64,6 +65,8 @@ public final class SlotCopy {
     private final NodeSockets sockets;
     private final ChangeFollower follower;
     private final Changes changes = new Changes();
+    private final CopyPace pace = new CopyPace();
+    private boolean resting;
     private Optional<SideChanges> sideChanges = Optional.empty();
     private Optional<TargetMemory> memory = Optional.empty();
     /** Connections on which nothing may be said for long. */
@@ -159,7 +162,7 @@ public final class SlotCopy {
                 .onSuccess(in -> {
                     quiet.add(lists);
                     names = Optional.of(new KeyList(lists, order.slots(), this::goOn, this::fail));
-                    pump = Optional.of(new KeyPump(source, target, this::next, new Arrivals()));
+                    pump = Optional.of(new KeyPump(source, target, pace, this::next, new Arrivals()));
                 });
     }
 
@@ -171,6 +174,7 @@ public final class SlotCopy {
     public Future<Boolean> run(SlotOrder.CopySlots now) {
         allowed = now.limits().maxKeys() == 0 ? Long.MAX_VALUE : now.limits().maxKeys();
         untilOffset = Long.MAX_VALUE;
+        pace.tolerate(now.limits().toleratedWaitNanos());
         return work(now);
     }
 
@@ -257,6 +261,11 @@ public final class SlotCopy {
             return Optional.empty();
         }
         boolean many = changedBytes >= MANY_BYTES;
+        if (many || listed.isOver()) {
+            pace.hurry();
+        } else if (givesWay()) {
+            return Optional.empty();
+        }
         if (!many && !listed.isEmpty() && allowed > 0) {
             allowed--;
             keys++;
@@ -274,6 +283,19 @@ public final class SlotCopy {
         byte[] name = new byte[key.remaining()];
         key.get(name);
         return Optional.of(name);
+    }
+
+    /** Whether the nodes' clients go first for a moment; the copy goes on by itself then. */
+    private boolean givesWay() {
+        long millis = pace.restNanos(System.nanoTime()) / 1_000_000;
+        if (millis > 0 && !resting) {
+            resting = true;
+            vertx.setTimer(millis, over -> {
+                resting = false;
+                goOn();
+            });
+        }
+        return resting;
     }
 
     private boolean isFinishing() {

@@ -83,7 +83,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .compose(shown -> refusal(
                                 shown.stream().filter(reply -> !reply.error().contains(OWN_SLOT)))
                         .map(Future::succeededFuture)
-                        .orElseGet(() -> node.run(SlotCommands.count(order.slots()))
+                        .orElseGet(() -> node.ask(SlotCommands.count(order.slots()))
                                 .compose(counts -> purge(order, holding(order.slots(), counts), until))));
     }
 

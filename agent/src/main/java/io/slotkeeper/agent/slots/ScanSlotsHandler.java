@@ -67,7 +67,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     public Future<Outcome> handle(SlotOrder.ScanSlots order, Permit permit) {
         // A replica answers for its primary's keys only when it is asked to.
         return node.run(Request.cmd(READONLY))
-                .compose(allowed -> node.run(SlotCommands.count(order.slots())))
+                .compose(allowed -> node.ask(SlotCommands.count(order.slots())))
                 .compose(counts -> new Scan(order, counts).run());
     }
 

@@ -38,7 +38,7 @@ public final class OperationsCommand extends ClientCommand {
                 names = "--throttle",
                 paramLabel = "KEYS",
                 converter = CountConverter.Keys.class,
-                description = "Most keys to move in a second from now on, 0: as many as possible.")
+                description = "Most keys to move in a second from now on, 0: as many as the nodes have time for.")
         Integer throttle;
     }
 

@@ -1,8 +1,10 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.cli.config.CountConverter;
+import io.slotkeeper.core.operation.MoveSettings;
 import java.util.Map;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** What the commands that move slots have in common: how gently. */
 abstract class SlotOperationCommand extends OperationCommand {
@@ -11,8 +13,12 @@ abstract class SlotOperationCommand extends OperationCommand {
             paramLabel = "KEYS",
             defaultValue = "0",
             converter = CountConverter.Keys.class,
-            description = "Most keys to move in a second, 0: as many as possible. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Most keys to move in a second, 0: as many as the nodes have time for. Default: ${DEFAULT-VALUE}.")
     int throttle;
+
+    @Option(names = "--full-speed", description = "Does not give way when clients of the nodes have to wait.")
+    boolean fullSpeed;
 
     @Option(
             names = "--big-keys",
@@ -34,8 +40,12 @@ abstract class SlotOperationCommand extends OperationCommand {
 
     @Override
     final void complete(Map<String, Object> request) {
+        if (fullSpeed && throttle > 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "--full-speed and --throttle exclude each other: give one of them.");
+        }
         describe(request);
-        request.put("keysPerSecond", throttle);
+        request.put("keysPerSecond", fullSpeed ? MoveSettings.FULL_SPEED : throttle);
         request.put("bigKeys", bigKeys);
         request.put("bigKeyBytes", bigKeyBytes);
     }

@@ -20,7 +20,7 @@ final class MigrationFlags {
             defaultValue = "20ms",
             converter = DurationConverter.class,
             description = "How long one MIGRATE may block a node, 1ms to 1s, where slots were begun to move by hand."
-                    + " Default: ${DEFAULT-VALUE}.")
+                    + " Copies give way when clients wait for a quarter of it; at 1s never. Default: ${DEFAULT-VALUE}.")
     Duration maxBlock;
 
     @Option(

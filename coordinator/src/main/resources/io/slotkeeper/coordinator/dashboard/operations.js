@@ -32,7 +32,7 @@ function Progress({ operation: { id, keysPerSecond, progress } }) {
   const share = progress.slots ? Math.floor((100 * progress.slotsDone) / progress.slots) : 0;
   const facts = [
     `${number(progress.slotsDone)} of ${counted(progress.slots, 'slot')}`, `${number(progress.keys)} of some ${counted(progress.keysTotal, 'key')}`, bytes(progress.bytes),
-    `${number(progress.keysPerSecond)} keys/s`, keysPerSecond > 0 && `throttled to ${number(keysPerSecond)}`, progress.etaMillis > 0 && `some ${duration(progress.etaMillis)} left`];
+    `${number(progress.keysPerSecond)} keys/s`, keysPerSecond > 0 && (keysPerSecond < 1e9 ? `throttled to ${number(keysPerSecond)}` : 'at full speed'), progress.etaMillis > 0 && `some ${duration(progress.etaMillis)} left`];
   return [
     h('div', { class: 'line' }, h('progress', { max: progress.slots, value: progress.slotsDone, 'aria-label': `Slots moved by operation ${id}` }), h('b', null, `${share} %`)),
     h('p', { class: 'quiet' }, facts.filter(Boolean).join(' · '))];

@@ -111,7 +111,7 @@ final class Budget {
 
     /** Whether keys are to move no faster than the operation says. */
     boolean isThrottled() {
-        return settings.keysPerSecond() > 0;
+        return settings.isThrottled();
     }
 
     /**
@@ -123,11 +123,17 @@ final class Budget {
         OptionalLong keys = keys();
         return keys.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new MoveLimits(keys.getAsLong(), SLICE_MILLIS, options.maxBlockMillis(), bigKeyBytes));
+                : Optional.of(new MoveLimits(keys.getAsLong(), SLICE_MILLIS, maxBlockMillis(), bigKeyBytes));
+    }
+
+    private long maxBlockMillis() {
+        return settings.keysPerSecond() == MoveSettings.FULL_SPEED
+                ? MoveLimits.LONGEST_BLOCK_MILLIS
+                : options.maxBlockMillis();
     }
 
     private OptionalLong keys() {
-        if (settings.keysPerSecond() == 0) {
+        if (!isThrottled()) {
             return OptionalLong.of(0);
         }
         fill();

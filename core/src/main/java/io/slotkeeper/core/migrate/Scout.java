@@ -130,7 +130,7 @@ final class Scout {
     }
 
     private int fitting(String source, double keysPerSlot, MoveSettings settings) {
-        long allowed = settings.keysPerSecond() == 0 ? MOST_KEYS : settings.keysPerSecond() * WINDOW_MILLIS / 1000;
+        long allowed = !settings.isThrottled() ? MOST_KEYS : settings.keysPerSecond() * WINDOW_MILLIS / 1000;
         long likely = Math.min(allowed, pace.within(source, WINDOW_MILLIS));
         long keys = Math.max(LEAST_KEYS, Math.min(MOST_KEYS, likely));
         return (int) Math.max(1, Math.min(options.windowSlots(), keys / Math.max(1, keysPerSlot)));

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.options;
 
+import io.slotkeeper.core.protocol.MoveLimits;
+
 /**
  * Budgets of the migrator.
  *
@@ -20,7 +22,7 @@ public record MigrationOptions(
         check("windowsPerPair", windowsPerPair, 1, 16);
         check("sourcesPerTarget", sourcesPerTarget, 1, 1000);
         check("sources", sources, 1, 1000);
-        check("maxBlockMillis", maxBlockMillis, 1, 1000);
+        check("maxBlockMillis", maxBlockMillis, 1, MoveLimits.LONGEST_BLOCK_MILLIS);
     }
 
     private static void check(String name, long value, long least, long most) {

@@ -12,4 +12,12 @@ package io.slotkeeper.core.protocol;
 public record MoveLimits(long maxKeys, long maxMillis, long maxBlockMillis, long bigKeyBytes) {
     /** An order that moves big keys may work for so long before it is given up. */
     public static final long BIG_KEY_MILLIS = 600_000;
+
+    /** The longest block there may be; it is also what a move at full speed is given. */
+    public static final long LONGEST_BLOCK_MILLIS = 1000;
+
+    /** A copy gives way long before it blocks a node: when clients wait for a quarter of that. */
+    public long toleratedWaitNanos() {
+        return maxBlockMillis >= LONGEST_BLOCK_MILLIS ? Long.MAX_VALUE : maxBlockMillis * 1_000_000 / 4;
+    }
 }
