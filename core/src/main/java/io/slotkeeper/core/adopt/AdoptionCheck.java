@@ -77,7 +77,8 @@ public final class AdoptionCheck {
         if (objections.isEmpty()) {
             sights.forEach(s -> claims.put(s.id(), view(s).slots()));
             checkVersions();
-            sights.forEach(this::checkNode);
+            long digest = ViewDigest.of(claims);
+            sights.forEach(sight -> checkNode(sight, digest));
             checkSlots();
         }
         return List.copyOf(objections);
@@ -106,7 +107,7 @@ public final class AdoptionCheck {
         }
     }
 
-    private void checkNode(NodeSight sight) {
+    private void checkNode(NodeSight sight, long digest) {
         NodeView view = view(sight);
         if (view.knownNodes() != sights.size()) {
             object(
@@ -125,7 +126,7 @@ public final class AdoptionCheck {
                     "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " open (" + open.direction()
                             + "); end the move, or run" + " redis-cli --cluster fix");
         }
-        if (view.viewDigest() != ViewDigest.of(claims) || !view.clusterOk()) {
+        if (view.viewDigest() != digest || !view.clusterOk()) {
             object(
                     sight,
                     "does not agree with what the nodes say of their own slots; wait until " + CHECK + " is clean");

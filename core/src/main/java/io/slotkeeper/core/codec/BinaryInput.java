@@ -3,7 +3,6 @@ package io.slotkeeper.core.codec;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,13 +30,20 @@ public final class BinaryInput {
     private <T> T get(Supplier<T> field) {
         try {
             return field.get();
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             throw new MalformedEncodingException("malformed encoding at byte " + buffer.position(), e);
         }
     }
 
+    private ByteBuffer holding(int bytes) {
+        if (buffer.remaining() < bytes) {
+            throw new MalformedEncodingException("malformed encoding at byte " + buffer.position());
+        }
+        return buffer;
+    }
+
     public int getByte() {
-        return get(() -> buffer.get() & 0xff);
+        return holding(Byte.BYTES).get() & 0xff;
     }
 
     public boolean getBoolean() {
@@ -45,19 +51,17 @@ public final class BinaryInput {
     }
 
     public int getInt() {
-        return get(buffer::getInt);
+        return holding(Integer.BYTES).getInt();
     }
 
     public long getLong() {
-        return get(buffer::getLong);
+        return holding(Long.BYTES).getLong();
     }
 
     public byte[] getBytes() {
         byte[] bytes = new byte[getLength()];
-        return get(() -> {
-            buffer.get(bytes);
-            return bytes;
-        });
+        buffer.get(bytes);
+        return bytes;
     }
 
     public String getText() {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The encoding of Java records: their components in order, each as its type is written. So the components of a record that is stored or sent
@@ -195,7 +196,7 @@ public final class FieldCodec {
         }
         Class<?> plain = (Class<?>) type;
         if (plain.isEnum()) {
-            return new PlainForm<Enum<?>>((out, value) -> out.putText(value.name()), in -> constant(plain, in));
+            return constants(plain);
         }
         return plain.isRecord() ? RECORDS.get(plain) : PLAIN.get(plain);
     }
@@ -213,11 +214,16 @@ public final class FieldCodec {
                 });
     }
 
-    private static Enum<?> constant(Class<?> type, BinaryInput in) {
-        String name = in.getText();
-        return (Enum<?>) Arrays.stream(type.getEnumConstants())
-                .filter(constant -> ((Enum<?>) constant).name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new MalformedEncodingException("no " + type.getSimpleName() + " is called " + name));
+    private static Form constants(Class<?> type) {
+        Map<String, Enum<?>> byName = Arrays.stream(type.getEnumConstants())
+                .<Enum<?>>map(Enum.class::cast)
+                .collect(Collectors.toMap(Enum::name, constant -> constant));
+        return new PlainForm<Enum<?>>((out, value) -> out.putText(value.name()), in -> {
+            String name = in.getText();
+            if (!byName.containsKey(name)) {
+                throw new MalformedEncodingException("no " + type.getSimpleName() + " is called " + name);
+            }
+            return byName.get(name);
+        });
     }
 }

@@ -136,6 +136,11 @@ public final class ConfigEpochs {
         return level.contains(node);
     }
 
+    /** Whether any node could not. */
+    public boolean isAnyLevel() {
+        return !level.isEmpty();
+    }
+
     /** The epoch that the shard's primary has to go beyond; empty when it need not, and while it does not serve. */
     public OptionalLong toPass(ShardView view) {
         OptionalLong rival = new Rivals(view).epochToPass();

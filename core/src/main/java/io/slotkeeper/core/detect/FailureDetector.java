@@ -2,6 +2,7 @@ package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -101,7 +102,7 @@ public final class FailureDetector {
 
     /** Where processors are scarce, reports come late. Takes the place of what was said before. */
     public void waitLonger(Map<String, Long> timesByAgent) {
-        patience = Map.copyOf(timesByAgent);
+        patience = new HashMap<>(timesByAgent);
     }
 
     /** Hazelcast says that the agent's process has left. Its next report, if any, revokes this. */

@@ -26,6 +26,17 @@ public record NodeId(String hex) implements Comparable<NodeId> {
         return text.length() == LENGTH;
     }
 
+    /** Spelled out: those of a record go through method handles, which the JVM's first compiler leaves slow. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId that && hex.equals(that.hex);
+    }
+
+    @Override
+    public int hashCode() {
+        return hex.hashCode();
+    }
+
     @Override
     public int compareTo(NodeId other) {
         return hex.compareTo(other.hex);

@@ -26,7 +26,9 @@ public final class SlotMap {
     private final List<SlotMove> migrations;
     private final String[] owners;
     private final SortedMap<String, Address> outside;
-    private final Map<NodeId, String> shardsOfNodes = new HashMap<>();
+    private final List<Shard> inOrder;
+    private final Map<NodeId, Shard> shardsOfNodes = new HashMap<>();
+    private final int lostNodes;
 
     private SlotMap(
             long version,
@@ -39,7 +41,14 @@ public final class SlotMap {
         this.migrations = migrations;
         this.owners = owners;
         this.outside = outside;
-        shards.values().forEach(shard -> shard.nodes().forEach(node -> shardsOfNodes.put(node.id(), shard.id())));
+        this.inOrder = List.copyOf(shards.values());
+        int lost = 0;
+        for (Shard shard : inOrder) {
+            shardsOfNodes.put(shard.primary().id(), shard);
+            shard.replicas().forEach(replica -> shardsOfNodes.put(replica.id(), shard));
+            lost += shard.state() == ShardState.LOST ? 1 + shard.replicas().size() : 0;
+        }
+        this.lostNodes = lost;
     }
 
     /** The map before the first change: version 0, no shards. */
@@ -129,7 +138,7 @@ public final class SlotMap {
 
     /** All shards in the order of their ids (s2 before s10). */
     public Collection<Shard> shards() {
-        return Collections.unmodifiableCollection(shards.values());
+        return inOrder;
     }
 
     public Optional<Shard> shard(String id) {
@@ -160,7 +169,7 @@ public final class SlotMap {
 
     /** The shard that a node is in, as primary or replica. */
     public Optional<Shard> shardOf(NodeId node) {
-        return Optional.ofNullable(shardsOfNodes.get(node)).flatMap(this::shard);
+        return Optional.ofNullable(shardsOfNodes.get(node));
     }
 
     /** Number of nodes in all shards. */
@@ -168,14 +177,14 @@ public final class SlotMap {
         return shardsOfNodes.size();
     }
 
+    /** Number of nodes in lost shards. */
+    public int lostNodeCount() {
+        return lostNodes;
+    }
+
     /** Whether every one of the 16384 slots has an owner. */
     public boolean coversAllSlots() {
-        for (String owner : owners) {
-            if (owner == null) {
-                return false;
-            }
-        }
-        return true;
+        return inOrder.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
     }
 
     @Override

@@ -77,8 +77,8 @@ public final class Registration {
     public void heard(OutsideReport report) {
         Address known = context.state().map().outside().get(report.agent());
         if (context.leader()
-                && context.state().nodeOfAgent(report.agent()).isPresent()
-                && !report.address().equals(Optional.ofNullable(known))) {
+                && !report.address().equals(Optional.ofNullable(known))
+                && context.state().nodeOfAgent(report.agent()).isPresent()) {
             context.propose(new OutsideAddressChanged(
                     report.agent(), report.address(), context.now().epochMillis()));
         }

@@ -52,26 +52,27 @@ public final class Overviews {
         List<NodeStatus> nodes = nodes();
         List<ShardStatus> shards =
                 context.state().map().shards().stream().map(this::shard).toList();
+        List<ShardStatus.Finding> warnings = context.state().initialized() ? differences.warnings() : List.of();
         SlotMap map = context.state().map();
         if (!context.state().initialized()) {
-            return overview(false, "electing", "Waiting for a leader.", nodes, shards);
+            return overview(false, "electing", "Waiting for a leader.", nodes, shards, warnings);
         }
         if (map.shards().isEmpty()) {
             return context.options().adopt() || Formation.isClusterThere(context)
-                    ? overview(false, "waiting", waiting(nodes), nodes, shards)
-                    : overview(false, "gathering", gathering(nodes), nodes, shards);
+                    ? overview(false, "waiting", waiting(nodes), nodes, shards, warnings)
+                    : overview(false, "gathering", gathering(nodes), nodes, shards, warnings);
         }
         boolean forming = map.shards().stream()
                 .anyMatch(s -> s.state() == ShardState.FORMING && !s.slots().isEmpty());
         if (forming || !map.coversAllSlots()) {
-            return overview(false, "forming", forming(), nodes, shards);
+            return overview(false, "forming", forming(), nodes, shards, warnings);
         }
         List<String> troubles =
                 shards.stream().flatMap(status -> troubles(status).stream()).toList();
         boolean serving = shards.stream().allMatch(status -> status.refusal().isEmpty());
         String text = Stream.of(
                         troubles.isEmpty() ? Stream.of("All " + shards.size() + " shards serve.") : troubles.stream(),
-                        differences.warnings().stream().map(ShardStatus.Finding::text),
+                        warnings.stream().map(ShardStatus.Finding::text),
                         troubles.isEmpty() ? incomplete() : Stream.<String>empty())
                 .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
@@ -81,13 +82,15 @@ public final class Overviews {
                     Charge.OBSERVING.label(),
                     "The agents obey another group of coordinators, which has taken the nodes over. " + text,
                     nodes,
-                    shards);
+                    shards,
+                    warnings);
         }
         if (!context.inCharge()) {
             Charge charge = context.custody().charge();
-            return overview(serving, charge.label(), "Slotkeeper is " + charge.words() + ". " + text, nodes, shards);
+            return overview(
+                    serving, charge.label(), "Slotkeeper is " + charge.words() + ". " + text, nodes, shards, warnings);
         }
-        return overview(serving, troubles.isEmpty() ? "active" : "degraded", text, nodes, shards);
+        return overview(serving, troubles.isEmpty() ? "active" : "degraded", text, nodes, shards, warnings);
     }
 
     /**
@@ -137,18 +140,24 @@ public final class Overviews {
 
     private Stream<String> withoutReplica(Shard shard) {
         boolean wanted = context.state().settings().orElseThrow().replicas() > 0;
+        if (!wanted || !shard.replicas().isEmpty()) {
+            return Stream.empty();
+        }
         boolean spare = context.state().nodes().values().stream()
                 .anyMatch(node ->
                         context.state().map().shardOf(node.id()).isEmpty() && Formation.isFresh(context.sight(node)));
-        return wanted && shard.replicas().isEmpty()
-                ? Stream.of("Shard " + shard.id() + " has no replica, and stops when "
-                        + shard.primary().label() + " is lost: " + (spare ? "" : "start a node with its agent, then ")
-                        + "`slotkeeper add-replica " + shard.id() + "` gives it one.")
-                : Stream.empty();
+        return Stream.of("Shard " + shard.id() + " has no replica, and stops when "
+                + shard.primary().label() + " is lost: " + (spare ? "" : "start a node with its agent, then ")
+                + "`slotkeeper add-replica " + shard.id() + "` gives it one.");
     }
 
     private ClusterOverview overview(
-            boolean ready, String phase, String text, List<NodeStatus> nodes, List<ShardStatus> shards) {
+            boolean ready,
+            String phase,
+            String text,
+            List<NodeStatus> nodes,
+            List<ShardStatus> shards,
+            List<ShardStatus.Finding> warnings) {
         List<ClusterOverview.Pause> paused = context.state().maintenance().pauses().entrySet().stream()
                 .map(entry -> new ClusterOverview.Pause(
                         entry.getKey(),
@@ -157,14 +166,7 @@ public final class Overviews {
                 .toList();
         String peace = paused.isEmpty() ? "" : " Automatic failovers and repairs are paused for maintenance.";
         return new ClusterOverview(
-                ready,
-                phase,
-                text + patience(shards) + peace,
-                nodes,
-                shards,
-                paused,
-                operation.progress(),
-                context.state().initialized() ? differences.warnings() : List.of());
+                ready, phase, text + patience(shards) + peace, nodes, shards, paused, operation.progress(), warnings);
     }
 
     /** Says so where silent hosts are waited for longer than by the settings. */

@@ -18,7 +18,9 @@ public record LooseEnds(List<OpenSlotGroup> openSlots, List<NodeId> lostPeers) {
 
     public LooseEnds {
         openSlots = List.copyOf(openSlots);
-        lostPeers = lostPeers.stream().sorted().limit(MOST_PEERS).toList();
+        lostPeers = lostPeers.isEmpty()
+                ? List.of()
+                : lostPeers.stream().sorted().limit(MOST_PEERS).toList();
     }
 
     /** All slots that are marked, whatever their way. */

@@ -59,7 +59,12 @@ public final class ForeignChanges {
     }
 
     public void tick() {
-        List<Shard> reading = read().orElse(List.of());
+        boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.view(shard)
+                .primary()
+                .view()
+                .filter(view -> !view.slots().equals(shard.slots()))
+                .isPresent());
+        List<Shard> reading = differs ? read().orElse(List.of()) : List.of();
         if (!reading.equals(lastReading)) {
             lastReading = reading;
             sinceNanos = context.now().nanos();

@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
@@ -94,9 +95,13 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * must not hear of it before it has given that up.
      */
     private Stream<Shard> company() {
-        boolean lost = shard.shard().state() == ShardState.LOST;
-        return context.state().map().shards().stream()
-                .filter(other -> lost ? other.id().equals(shard.shard().id()) : other.state() != ShardState.LOST);
+        return context.state().map().shards().stream().filter(this::isCompany);
+    }
+
+    private boolean isCompany(Shard other) {
+        return shard.shard().state() == ShardState.LOST
+                ? other.id().equals(shard.shard().id())
+                : other.state() != ShardState.LOST;
     }
 
     /**
@@ -143,15 +148,19 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     private boolean mustHelpReplicas(long claim) {
-        List<NodeId> replicas = context.state().map().shards().stream()
-                .flatMap(other -> other.replicas().stream())
-                .filter(node -> context.sight(node).isUpAs(NodeRole.REPLICA))
-                .map(Node::id)
-                .toList();
         return reportsRole(NodeRole.PRIMARY)
                 && reported.configEpoch() < claim
-                && !replicas.isEmpty()
-                && replicas.stream().allMatch(context.configEpochs()::isLevel);
+                && context.configEpochs().isAnyLevel()
+                && replicasThatAreUp().allMatch(context.configEpochs()::isLevel)
+                && replicasThatAreUp().findAny().isPresent();
+    }
+
+    /** Asked for every primary: nobody should look further than to the first that decides. */
+    private Stream<NodeId> replicasThatAreUp() {
+        return context.state().map().shards().stream()
+                .flatMap(other -> other.replicas().stream())
+                .filter(node -> context.sight(node).isUpAs(NodeRole.REPLICA))
+                .map(Node::id);
     }
 
     /** Whether this node claims slots, and another one, of whatever shard, does so with the same config epoch. */
@@ -269,9 +278,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /** Number of nodes that it may know, itself included. One of a lost shard may know all. */
     int expectedNodes() {
-        return shard.shard().state() == ShardState.LOST
-                ? context.state().map().nodeCount()
-                : (int) company().flatMap(Shard::nodes).count();
+        SlotMap map = context.state().map();
+        return map.nodeCount() - (shard.shard().state() == ShardState.LOST ? 0 : map.lostNodeCount());
     }
 
     /**
@@ -279,18 +287,31 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * must not forget who belongs to the others.
      */
     List<NodeId> members() {
-        boolean lost = shard.shard().state() == ShardState.LOST;
-        return (lost ? nodesOfMap() : company().flatMap(Shard::nodes))
-                .map(Node::id)
-                .toList();
+        return nodesOfMap().map(Node::id).filter(this::isMember).toList();
+    }
+
+    /** Whether it is one of the {@link #members}. */
+    boolean isMember(NodeId node) {
+        return context.state()
+                .map()
+                .shardOf(node)
+                .filter(other ->
+                        other.state() != ShardState.LOST || shard.shard().state() == ShardState.LOST)
+                .isPresent();
     }
 
     /** Nodes of the map that this one has no connection to, although their agents say that they are up. */
     Stream<Node> lostPeers() {
-        List<NodeId> lost = reported.looseEnds().lostPeers();
-        return company()
-                .flatMap(Shard::nodes)
-                .filter(node -> lost.contains(node.id()) && context.sight(node).isUp());
+        return reported.looseEnds().lostPeers().stream()
+                .flatMap(id ->
+                        context
+                                .state()
+                                .map()
+                                .shardOf(id)
+                                .filter(this::isCompany)
+                                .flatMap(other -> other.node(id))
+                                .stream())
+                .filter(node -> context.sight(node).isUp());
     }
 
     /** A number that no other primary of the plan has. */

@@ -266,7 +266,7 @@ enum RepairRule {
     /** Nodes whose address another server has got do not count among those that it knows, and yet would be believed if they came back. */
     private static boolean hasLostStrangers(RepairCase c) {
         List<NodeId> lost = c.reported().looseEnds().lostPeers();
-        return !lost.isEmpty() && !c.members().containsAll(lost);
+        return !lost.isEmpty() && !lost.stream().allMatch(c::isMember);
     }
 
     /**

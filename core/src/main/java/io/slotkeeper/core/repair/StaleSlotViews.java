@@ -160,23 +160,29 @@ public final class StaleSlotViews {
 
     /** A node that believes something else than all primaries say of themselves; none unless those agree with the map, and nothing moves. */
     private Optional<Node> mistaken() {
-        boolean calm = !context.state().operations().hasLive() && primaries().allMatch(this::isSettled);
-        if (!calm) {
+        if (context.state().operations().hasLive() || allAgree() || !primaries().allMatch(this::isSettled)) {
             return Optional.empty();
         }
         List<Node> nodes = primaries()
                 .flatMap(Shard::nodes)
                 .filter(node -> digest(node).isPresent())
                 .toList();
-        if (nodes.stream().map(this::digest).distinct().count() < 2) {
-            return Optional.empty();
-        }
         Map<NodeId, SlotSet> claims = new HashMap<>();
         primaries()
                 .filter(shard -> !shard.slots().isEmpty())
                 .forEach(shard -> claims.put(shard.primary().id(), shard.slots()));
         Optional<Long> right = Optional.of(ViewDigest.of(claims));
         return nodes.stream().filter(node -> !digest(node).equals(right)).findFirst();
+    }
+
+    private boolean allAgree() {
+        Set<Long> digests = new HashSet<>();
+        return primaries()
+                .map(context::view)
+                .noneMatch(shard -> shard.anyNode(node -> {
+                    node.view().filter(view -> node.isUp()).ifPresent(view -> digests.add(view.viewDigest()));
+                    return digests.size() > 1;
+                }));
     }
 
     private boolean isSettled(Shard shard) {

@@ -34,7 +34,7 @@ public final class SlotSet {
 
     /** The union of the ranges, which may overlap. */
     public static SlotSet of(Collection<SlotRange> ranges) {
-        BitSet bits = new BitSet(KeySlot.SLOTS);
+        BitSet bits = new BitSet();
         for (SlotRange range : ranges) {
             bits.set(range.first(), range.last() + 1);
         }
@@ -85,6 +85,9 @@ public final class SlotSet {
     }
 
     public boolean containsAll(SlotSet other) {
+        if (equals(other)) {
+            return true;
+        }
         for (int first = other.bits.nextSetBit(0); first >= 0; ) {
             int end = other.bits.nextClearBit(first);
             if (bits.nextClearBit(first) < end) {
