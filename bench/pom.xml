@@ -13,6 +13,7 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
+    <rehearsal.skip>false</rehearsal.skip>
   </properties>
 
   <dependencies>
@@ -140,6 +141,30 @@
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- After the jar. Where no cluster can be started the build is good all the same: servers only start more slowly. -->
+            <id>class-archives</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${rehearsal.skip}</skip>
+              <target>
+                <exec executable="${project.basedir}/../slotkeeper" osfamily="unix" failifexecutionfails="false" timeout="180000" output="${project.build.directory}/rehearse.log">
+                  <arg value="rehearse"/>
+                  <env key="JAVA_HOME" value="${java.home}"/>
+                  <env key="SLOTKEEPER_SKIP_BUILD" value="1"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -29,6 +29,8 @@ public final class SlotkeeperJvm {
             "-Xshare:auto",
             "-Xlog:cds=off",
             "-Xlog:cds+dynamic=off",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0",
             "-Dvertx.disableDnsResolver=true",
             "-Dio.netty.jfr.enabled=false",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",

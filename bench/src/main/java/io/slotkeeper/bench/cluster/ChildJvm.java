@@ -65,7 +65,12 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 .filter(Files::exists)
                 .findFirst()
                 .map(archive -> List.of(
-                        "-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"))
+                        "-XX:SharedArchiveFile=" + archive,
+                        "-Xshare:auto",
+                        "-Xlog:cds=off",
+                        "-Xlog:cds+dynamic=off",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:ArchiveRelocationMode=0"))
                 .orElse(List.of());
     }
 

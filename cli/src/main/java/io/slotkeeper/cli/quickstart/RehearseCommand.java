@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.client.Health;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,8 +30,8 @@ import picocli.CommandLine.Spec;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys and
- * switches over twice, then stops. The launcher has the JVM note the classes that this loads ({@code -XX:ArchiveClassesAtExit}):
+ * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
+ * switches over twice and loses a primary, then stops. The launcher has the JVM note the classes that this loads ({@code -XX:ArchiveClassesAtExit}):
  * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Agents have an
  * archive of their own, since what is in it stays in memory.
  */
@@ -102,24 +104,44 @@ public final class RehearseCommand implements Callable<Integer> {
                         shards.path(1).path("id").asText())),
                 ANSWER_TIMEOUT);
         String operation = "/v1/operations/" + Json.parse(moved).path("id").asLong();
-        long deadline = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
-        while (!Json.text(Json.parse(client.get(operation)).path("state")).equals("done")) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, "The slots did not move within " + ANSWER_TIMEOUT.toSeconds() + " s.");
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        await(
+                "The slots did not move",
+                () -> Json.text(Json.parse(client.get(operation)).path("state")).equals("done"));
         // There and back, so that each agent of the shard promotes and demotes its node.
         String switchover = "/v1/shards/" + shards.path(0).path("id").asText() + "/switchover";
         client.post(switchover, "{}", ANSWER_TIMEOUT);
         client.post(switchover, "{}", ANSWER_TIMEOUT);
+        await("The cluster did not settle", () -> Health.complaint(Json.parse(client.get("/v1/status")))
+                .isEmpty());
+        crash(client, shards.path(0).path("primary"));
+    }
+
+    /** Until the shard has another primary. */
+    private static void crash(CoordinatorClient client, JsonNode primary) {
+        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
+            ProcessHandle.of(Long.parseLong(probe.info("process_id"))).ifPresent(ProcessHandle::destroyForcibly);
+        }
+        await("The primary was not replaced", () -> !Json.parse(client.get("/v1/slots"))
+                .at("/shards/0/primary/id")
+                .equals(primary.path("id")));
+    }
+
+    private static void await(String otherwise, BooleanSupplier done) {
+        long deadline = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+        while (!done.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new CommandFailure(ExitCode.FAILED, otherwise + " within " + ANSWER_TIMEOUT.toSeconds() + " s.");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private static HostAndPort addressOf(JsonNode node) {
+        return new HostAndPort(node.path("host").asText(), node.path("port").asInt());
     }
 
     private static void writeKeys(JsonNode primary) {
-        HostAndPort address = new HostAndPort(
-                primary.path("host").asText(), primary.path("port").asInt());
-        try (RedisProbe probe = new RedisProbe(address)) {
+        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
             for (int slot = 0; slot < MOVED_SLOTS; slot++) {
                 String tag = "{" + HashTags.forSlot(slot) + "}";
                 probe.command("SET", "text:" + tag, "1", "EX", "1000");
