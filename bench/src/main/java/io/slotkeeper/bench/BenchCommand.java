@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
             BackupBenchCommand.class,
             ImportBenchCommand.class,
             StreamBenchCommand.class,
-            ClientsCommand.class
+            ClientsCommand.class,
+            ScaleCommand.class
         })
 final class BenchCommand implements Runnable {
     @Spec

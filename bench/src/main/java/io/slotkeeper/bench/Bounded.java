@@ -96,4 +96,18 @@ final class Bounded {
             super("a number of forks", 0, 10);
         }
     }
+
+    /** Of a played cluster: two for each of the most shards that there can be. */
+    static final class Nodes extends CountConverter {
+        Nodes() {
+            super("a number of nodes", 2, 1000);
+        }
+    }
+
+    /** Connections of played agents. */
+    static final class Lines extends CountConverter {
+        Lines() {
+            super("a number of lines", 1, 1000);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.footprint.FootprintBench;
+import io.slotkeeper.cli.config.DurationConverter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,6 +31,14 @@ final class FootprintCommand implements Callable<Integer> {
             description = "How long to look. Default: ${DEFAULT-VALUE}.")
     int seconds;
 
+    @Option(
+            names = "--rest",
+            paramLabel = "DURATION",
+            defaultValue = "5m",
+            converter = DurationConverter.class,
+            description = "How long to wait before that. Default: ${DEFAULT-VALUE}.")
+    Duration rest;
+
     @Mixin
     RedisServerOption redis;
 
@@ -39,6 +48,6 @@ final class FootprintCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return output.measure((session, progress) ->
-                new FootprintBench(redis.layout(shards, 1), Duration.ofSeconds(seconds), progress).run(session));
+                new FootprintBench(redis.layout(shards, 1), rest, Duration.ofSeconds(seconds), progress).run(session));
     }
 }

@@ -21,16 +21,23 @@ public final class Site implements Disposable {
     private static final String LOOPBACK = "127.0.0.1";
 
     private final Optional<TestNetwork> network;
-    private final BenchSetup layout;
+    private final int shards;
+    private final int nodes;
 
-    private Site(Optional<TestNetwork> network, BenchSetup layout) {
+    private Site(Optional<TestNetwork> network, int shards, int nodes) {
         this.network = network;
-        this.layout = layout;
+        this.shards = shards;
+        this.nodes = nodes;
     }
 
     /** All on the loopback address. */
     public static Site loopback(BenchSetup layout) {
-        return new Site(Optional.empty(), layout);
+        return loopback(layout.shards(), layout.nodes());
+    }
+
+    /** The same for nodes that are no servers. */
+    public static Site loopback(int shards, int nodes) {
+        return new Site(Optional.empty(), shards, nodes);
     }
 
     /** Hosts with networks of their own where there can be such, see {@link #missing()}, else the loopback address. */
@@ -41,7 +48,7 @@ public final class Site implements Disposable {
         List<String> names = new ArrayList<>();
         IntStream.range(0, layout.nodes()).forEach(i -> names.add("n" + i));
         IntStream.rangeClosed(1, WATCHERS).forEach(i -> names.add("w" + i));
-        return new Site(Optional.of(TestNetwork.create(names)), layout);
+        return new Site(Optional.of(TestNetwork.create(names)), layout.shards(), layout.nodes());
     }
 
     /** Why networks cannot be cut here; empty where they can. */
@@ -51,7 +58,7 @@ public final class Site implements Disposable {
 
     /** Zone of a node. */
     public String zone(int node) {
-        return (node + node / layout.shards()) % 2 == 0 ? "a" : "b";
+        return (node + node / shards) % 2 == 0 ? "a" : "b";
     }
 
     /** Address of a node. */
@@ -105,7 +112,7 @@ public final class Site implements Disposable {
     public long cutZone(String zone) {
         TestNetwork hosts = network.orElseThrow();
         Collection<Host> together = new ArrayList<>();
-        IntStream.range(0, layout.nodes())
+        IntStream.range(0, nodes)
                 .filter(node -> zone(node).equals(zone))
                 .forEach(node -> together.add(hosts.host("n" + node)));
         together.add(hosts.host(zone.equals("a") ? "w1" : "w2"));

@@ -20,11 +20,10 @@ import java.util.function.Consumer;
 /**
  * Memory and processor time of an agent and a coordinator, each in its own process, while nothing happens.
  *
+ * @param rest how long they are left alone first: a young JVM compiles and loads
  * @param window how long to look at the idle processes
  */
-public record FootprintBench(BenchSetup layout, Duration window, Consumer<String> progress) {
-    /** Start-up compiles and loads; it is no steady state. */
-    private static final Duration SETTLE = Duration.ofSeconds(10);
+public record FootprintBench(BenchSetup layout, Duration rest, Duration window, Consumer<String> progress) {
 
     private static final double KIB_PER_MIB = 1024;
 
@@ -43,11 +42,12 @@ public record FootprintBench(BenchSetup layout, Duration window, Consumer<String
         @Override
         public void print(Terminal terminal) {
             terminal.line("idle processes: resident memory, what no other process shares of it, share of one core");
-            Table table = new Table("PROCESS", "RSS MIB>", "PRIVATE MIB>", "CPU %>");
+            Table table = new Table("PROCESS", "RSS MIB>", "PRIVATE MIB>", "SHARED MIB>", "CPU %>");
             rows.forEach(row -> table.row(
                     Cell.of(row.name()),
                     Cell.of(Distribution.text(row.rssMib())),
                     Cell.of(Distribution.text(row.privateMib())),
+                    Cell.of(Distribution.text(row.rssMib() - row.privateMib())),
                     Cell.of(Distribution.text(row.cpuPercent()))));
             terminal.block(table.render(terminal.ansi()));
         }
@@ -75,7 +75,8 @@ public record FootprintBench(BenchSetup layout, Duration window, Consumer<String
         for (int i = 0; i < cluster.agents().size(); i++) {
             pids.put("agent a" + (i + 1), cluster.agents().get(i));
         }
-        Polls.pause(SETTLE);
+        progress.accept("resting for " + rest.toSeconds() + " s");
+        Polls.pause(rest);
         Map<String, ProcessUse> before = new LinkedHashMap<>();
         pids.forEach((name, pid) -> before.put(name, ProcessUse.of(pid)));
         progress.accept("looking for " + window.toSeconds() + " s");

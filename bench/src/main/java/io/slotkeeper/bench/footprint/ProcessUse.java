@@ -14,13 +14,13 @@ import java.util.List;
  * @param privateKib the part of it that no other process shares
  * @param cpu user and system time since its start
  */
-record ProcessUse(long rssKib, long privateKib, Duration cpu) {
+public record ProcessUse(long rssKib, long privateKib, Duration cpu) {
     /**
      * Reads it.
      *
      * @throws BenchFailure if there is no such process, or no /proc
      */
-    static ProcessUse of(long pid) {
+    public static ProcessUse of(long pid) {
         Path memory = Path.of("/proc", Long.toString(pid), "smaps_rollup");
         try {
             List<String> lines = Files.readAllLines(memory);
@@ -42,7 +42,7 @@ record ProcessUse(long rssKib, long privateKib, Duration cpu) {
     }
 
     /** Share of one core between an earlier reading and this one, in percent. */
-    double percentOfCoreSince(ProcessUse earlier, Duration between) {
+    public double percentOfCoreSince(ProcessUse earlier, Duration between) {
         return 100.0 * cpu.minus(earlier.cpu()).toNanos() / between.toNanos();
     }
 }

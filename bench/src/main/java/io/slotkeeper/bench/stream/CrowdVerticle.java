@@ -9,6 +9,7 @@ import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
 import java.net.URI;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** One event loop's share of the crowd. */
 final class CrowdVerticle extends VerticleBase {
@@ -18,16 +19,18 @@ final class CrowdVerticle extends VerticleBase {
     private static final String VERSION = "\"version\":";
 
     private final Subscribers crowd;
-    private final URI coordinator;
+    private final List<URI> coordinators;
+    private final OptionalLong since;
     private final int size;
     private final Promise<Void> joined = Promise.promise();
     private WebSocketClient client;
     private int asked;
     private int open;
 
-    CrowdVerticle(Subscribers crowd, URI coordinator, int size) {
+    CrowdVerticle(Subscribers crowd, List<URI> coordinators, OptionalLong since, int size) {
         this.crowd = crowd;
-        this.coordinator = coordinator;
+        this.coordinators = coordinators;
+        this.since = since;
         this.size = size;
     }
 
@@ -48,10 +51,11 @@ final class CrowdVerticle extends VerticleBase {
             return;
         }
         asked++;
+        URI coordinator = coordinators.get(crowd.nextPlace() % coordinators.size());
         client.connect(new WebSocketConnectOptions()
                         .setHost(coordinator.getHost())
                         .setPort(coordinator.getPort())
-                        .setURI("/v1/slots/stream")
+                        .setURI("/v1/slots/stream" + (since.isPresent() ? "?since=" + since.getAsLong() : ""))
                         .setSubProtocols(List.of("slotkeeper.v1.json")))
                 .onSuccess(this::connected)
                 .onFailure(joined::tryFail);
@@ -68,7 +72,7 @@ final class CrowdVerticle extends VerticleBase {
 
     /** One client. Reads of a frame only what it needs: the machine also runs what is measured. */
     private final class Member {
-        private long version = -1;
+        private long version = since.orElse(-1);
 
         void follow(WebSocket socket) {
             socket.textMessageHandler(this::received);

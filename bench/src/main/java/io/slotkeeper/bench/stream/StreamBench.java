@@ -12,6 +12,7 @@ import io.slotkeeper.cli.output.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -30,7 +31,7 @@ public record StreamBench(BenchSetup layout, int subscribers, int changes, Consu
         return session.with(() -> QuickstartContender.start(layout), cluster -> {
             progress.accept("connecting " + subscribers + " subscribers");
             return session.with(
-                    () -> Subscribers.join(cluster.client().coordinators().get(0), subscribers),
+                    () -> Subscribers.join(cluster.client().coordinators(), OptionalLong.empty(), subscribers),
                     crowd -> measure(cluster, crowd));
         });
     }

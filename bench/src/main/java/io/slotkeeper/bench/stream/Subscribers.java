@@ -6,9 +6,11 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +18,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Many WebSocket clients of one coordinator's stream. Each must see every version once and in order; whatever else happens
+ * Many WebSocket clients of the coordinators' stream. Each must see every version once and in order; whatever else happens
  * is a fault. Thread-safe.
  */
-final class Subscribers implements Disposable {
+public final class Subscribers implements Disposable {
     private static final int EVENT_LOOPS = 2;
     private static final long JOIN_SECONDS = 120;
     private static final long CLOSE_SECONDS = 20;
@@ -29,6 +31,7 @@ final class Subscribers implements Disposable {
     private final Vertx vertx;
     private final Map<Long, Arrivals> arrivals = new ConcurrentHashMap<>();
     private final List<String> faults = new ArrayList<>();
+    private final AtomicInteger connected = new AtomicInteger();
     private int faultCount;
     private volatile boolean closing;
 
@@ -40,15 +43,16 @@ final class Subscribers implements Disposable {
     /**
      * Connects all of them and waits for their first frames.
      *
+     * @param since the version that they have; without one each gets a snapshot
      * @throws BenchFailure if one cannot connect
      */
-    static Subscribers join(URI coordinator, int size) {
+    public static Subscribers join(List<URI> coordinators, OptionalLong since, int size) {
         Subscribers crowd = new Subscribers(size);
         AtomicInteger places = new AtomicInteger();
         try {
             crowd.vertx
                     .deployVerticle(
-                            () -> new CrowdVerticle(crowd, coordinator, share(size, places.getAndIncrement())),
+                            () -> new CrowdVerticle(crowd, coordinators, since, share(size, places.getAndIncrement())),
                             new DeploymentOptions().setInstances(EVENT_LOOPS))
                     .toCompletionStage()
                     .toCompletableFuture()
@@ -66,6 +70,11 @@ final class Subscribers implements Disposable {
 
     private static int share(int size, int place) {
         return size / EVENT_LOOPS + (place < size % EVENT_LOOPS ? 1 : 0);
+    }
+
+    /** Counts those who connect, from 0. */
+    int nextPlace() {
+        return connected.getAndIncrement();
     }
 
     /** A subscriber has it. */
@@ -89,7 +98,7 @@ final class Subscribers implements Disposable {
     }
 
     /** How many there were. */
-    synchronized int faultCount() {
+    public synchronized int faultCount() {
         return faultCount;
     }
 
@@ -112,6 +121,15 @@ final class Subscribers implements Disposable {
         }
         arrivals.remove(version);
         return wanted;
+    }
+
+    /** When the last of them had a version, as from {@link System#nanoTime()}; waits for that. */
+    public long awaitLast(long version, Duration timeout) {
+        return await(version, timeout.toMillis()).sorted().get(size - 1);
+    }
+
+    public int size() {
+        return size;
     }
 
     @Override

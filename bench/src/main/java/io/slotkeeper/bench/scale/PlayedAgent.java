@@ -1,0 +1,157 @@
+package io.slotkeeper.bench.scale;
+
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.KillReason;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Says to the coordinators all that an agent says, in its encodings and rhythms, about a node of a {@link PlayedCluster}; takes leases, and answers
+ * every order as done. Used on one event loop.
+ */
+final class PlayedAgent {
+
+    private static final int BEATS_PER_SECOND = 10;
+    private static final int BEATS_PER_LOAD = 20;
+    private static final int BEATS_PER_CONDITION = 50;
+    private static final long NANOS_PER_BYTE = 100_000;
+    private static final long START_NANOS = System.nanoTime();
+
+    private final PlayedCluster cluster;
+    private final int node;
+    private final AgentIdentity identity;
+    private final Lines lines;
+    private final Listener listener;
+    private Optional<LeaseGrant> lease = Optional.empty();
+    private NodeView view;
+    private long sequence;
+    private long beats;
+
+    /** Hears what a real agent would act on. */
+    interface Listener {
+
+        void promoted(int node);
+
+        /** A lease came when the one before it had run out. */
+        void leaseLate();
+    }
+
+    PlayedAgent(PlayedCluster cluster, int node, AgentIdentity identity, Lines lines, Listener listener) {
+        this.cluster = cluster;
+        this.node = node;
+        this.identity = identity;
+        this.lines = lines;
+        this.listener = listener;
+        this.beats = node;
+        lines.hear(identity.leaseAddress(), message -> granted(LeaseGrant.decode(message)));
+        lines.answer(
+                identity.commandAddress(),
+                message -> Future.succeededFuture(
+                        obey(GuardedOrder.decode(message)).encode()));
+        lines.answer(AddressNames.frames(identity.name()), frame -> Future.succeededFuture(new byte[0]));
+    }
+
+    /** To be called ten times a second. */
+    void beat() {
+        report();
+        beats++;
+        if (beats % BEATS_PER_SECOND == 0) {
+            tellOfTheSecond();
+        }
+        if (beats % BEATS_PER_LOAD == 0) {
+            lines.send(
+                    AddressNames.LOADS,
+                    new NodeLoad(identity.name(), Map.of(NodeLoad.MEMORY_BYTES, view.offset(), NodeLoad.CLIENTS, 1L))
+                            .encode());
+        }
+        if (beats % BEATS_PER_CONDITION == 0) {
+            NodeCondition condition = NodeCondition.of(
+                    identity.name(),
+                    identity.instance(),
+                    Optional.empty(),
+                    Optional.of(Map.of("default", "0")),
+                    Optional.of(Map.of()));
+            lines.send(AddressNames.CONDITIONS, condition.encode());
+        }
+    }
+
+    void report() {
+        lines.send(AddressNames.REPORTS, look().encode());
+    }
+
+    private void tellOfTheSecond() {
+        String name = identity.name();
+        long leaseMillis =
+                lease.map(LeaseGrant::timing).orElseGet(LeaseTiming::defaults).leaseMillis();
+        lines.send(
+                AddressNames.NOTES,
+                new AgentNote(name, identity.instance(), leaseMillis, "", KillReason.NONE, 0).encode());
+        lines.send(AddressNames.OUTSIDE, new OutsideReport(name, Optional.empty()).encode());
+        Lineage lineage = Lineage.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
+        lines.send(
+                AddressNames.DATA,
+                new DataReport(
+                                name,
+                                view.runId(),
+                                view.replicationId(),
+                                Optional.of(lineage),
+                                beats / BEATS_PER_SECOND,
+                                -1,
+                                0,
+                                "")
+                        .encode());
+    }
+
+    private AgentReport look() {
+        long now = System.nanoTime();
+        boolean up = cluster.isUp(node);
+        if (up) {
+            view = cluster.view(node, (now - START_NANOS) / NANOS_PER_BYTE);
+        }
+        Guarding guarding = new Guarding(true, true, identity.host(), identity.port(), 0, 0);
+        return new AgentReport(
+                identity,
+                ++sequence,
+                now,
+                up ? ProcessState.UP : ProcessState.GONE,
+                up ? 0 : 1,
+                0,
+                NodeProblem.NONE,
+                guarding,
+                Optional.of(view));
+    }
+
+    private void granted(LeaseGrant grant) {
+        lease.filter(last -> last.runId().equals(grant.runId()))
+                .filter(last ->
+                        System.nanoTime() - last.sentNanos() > last.timing().leaseNanos())
+                .ifPresent(over -> listener.leaseLate());
+        lease = Optional.of(grant);
+    }
+
+    private CommandReply obey(GuardedOrder command) {
+        if (command.order() instanceof Order.Promote && cluster.promote(node)) {
+            listener.promoted(node);
+        }
+        return new CommandReply(command.id(), CommandReply.Result.DONE, "", -1, 0, look());
+    }
+}

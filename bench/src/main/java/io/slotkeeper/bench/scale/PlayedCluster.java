@@ -1,0 +1,128 @@
+package io.slotkeeper.bench.scale;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.plan.SlotSplit;
+import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Redundancy;
+import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ViewDigest;
+import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What the nodes of a running cluster would say of themselves: shards of two, nodes {@code 2n} and {@code 2n + 1}. All of them notice a death and a
+ * promotion at once, so each makes every agent's next report news. Used on one event loop.
+ */
+final class PlayedCluster {
+
+    private static final NodeConfig CONFIG = NodeConfig.of(NodeConfig.REQUIRED);
+    private static final long KEYS = 100_000;
+
+    private final List<NodeId> ids;
+    private final List<PlayedShard> shards = new ArrayList<>();
+    private final int[] starts;
+    private final Set<NodeId> dead = new HashSet<>();
+    private LooseEnds looseEnds = LooseEnds.NONE;
+    private long highestEpoch;
+    private long digest;
+
+    private record PlayedShard(SlotSet slots, int primary, long epoch, String history) {}
+
+    PlayedCluster(int shardCount) {
+        ids = IntStream.range(0, 2 * shardCount)
+                .mapToObj(node -> new NodeId(hex(node + 1L)))
+                .toList();
+        starts = new int[ids.size()];
+        for (SlotRange range : SlotSplit.even(shardCount)) {
+            shards.add(ledBy(2 * shards.size(), SlotSet.of(range)));
+        }
+        shards.forEach(shard -> digest += digestOf(shard));
+    }
+
+    private PlayedShard ledBy(int primary, SlotSet slots) {
+        highestEpoch++;
+        return new PlayedShard(slots, primary, highestEpoch, hex(highestEpoch));
+    }
+
+    private long digestOf(PlayedShard shard) {
+        return ViewDigest.of(Map.of(ids.get(shard.primary), shard.slots));
+    }
+
+    private static String hex(long number) {
+        return HexFormat.of().toHexDigits((int) number).repeat(5);
+    }
+
+    int size() {
+        return ids.size();
+    }
+
+    int primaryOf(int shard) {
+        return shards.get(shard).primary;
+    }
+
+    boolean isUp(int node) {
+        return !dead.contains(ids.get(node));
+    }
+
+    void crash(int node) {
+        dead.add(ids.get(node));
+        looseEnds = new LooseEnds(List.of(), List.copyOf(dead));
+    }
+
+    /** All that are dead come back, in sync. */
+    void heal() {
+        dead.forEach(node -> starts[ids.indexOf(node)]++);
+        dead.clear();
+        looseEnds = LooseEnds.NONE;
+    }
+
+    /** Returns whether it was a replica. */
+    boolean promote(int node) {
+        PlayedShard before = shards.get(node / 2);
+        if (before.primary != node) {
+            shards.set(node / 2, ledBy(node, before.slots));
+            digest += digestOf(shards.get(node / 2)) - digestOf(before);
+        }
+        return before.primary != node;
+    }
+
+    /** @param offset how much has been written to each shard */
+    NodeView view(int node, long offset) {
+        PlayedShard shard = shards.get(node / 2);
+        boolean primary = shard.primary == node;
+        return new NodeView(
+                ids.get(node),
+                hex((long) starts[node] * size() + node),
+                "7.0.15",
+                primary ? NodeRole.PRIMARY : NodeRole.REPLICA,
+                primary ? Optional.empty() : Optional.of(ids.get(shard.primary)),
+                shard.history,
+                offset,
+                !primary && isUp(shard.primary),
+                !primary,
+                KEYS,
+                shard.epoch,
+                primary ? shard.slots : SlotSet.empty(),
+                digest,
+                size(),
+                looseEnds,
+                true,
+                false,
+                false,
+                true,
+                CONFIG,
+                Redundancy.NONE,
+                Resumed.UNKNOWN);
+    }
+}

@@ -1,0 +1,53 @@
+package io.slotkeeper.bench.scale;
+
+import io.slotkeeper.bench.BenchSession;
+import io.slotkeeper.bench.cluster.CoordinatorJvms;
+import io.slotkeeper.bench.cluster.Site;
+import io.slotkeeper.bench.report.Report;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * How the needs of three coordinators grow with the nodes. Each size is measured with one subscriber of each coordinator, the last one with many, too.
+ *
+ * @param sizes numbers of nodes, even ones
+ * @param lines most connections of agents to each coordinator
+ * @param window how long to look at the processes while nothing fails
+ */
+public record ScaleBench(
+        List<Integer> sizes, int lines, int subscribers, Duration window, int kills, Consumer<String> progress) {
+
+    /** One size after the other, each with coordinators of its own. */
+    public Report run(BenchSession session) {
+        List<ScaleReport.Row> rows = new ArrayList<>();
+        for (int i = 0; i < sizes.size(); i++) {
+            boolean crowded = i == sizes.size() - 1 && subscribers > Site.WATCHERS;
+            rows.addAll(run(
+                    session, sizes.get(i) / 2, crowded ? List.of(Site.WATCHERS, subscribers) : List.of(Site.WATCHERS)));
+        }
+        return new ScaleReport(rows);
+    }
+
+    private List<ScaleReport.Row> run(BenchSession session, int shards, List<Integer> crowds) {
+        progress.accept(2 * shards + " nodes: starting three coordinators");
+        return session.with(
+                () -> new CoordinatorJvms(Site.loopback(shards, 2 * shards), List.of("--adopt")), coordinators -> {
+                    coordinators.start();
+                    ScaleRun.awaitLeader(coordinators);
+                    return session.with(() -> new PlayedAgents(shards, lines, coordinators.lines()), agents -> {
+                        ScaleRun run = new ScaleRun(coordinators, agents, shards);
+                        run.adopt();
+                        return crowds.stream()
+                                .map(size -> measure(session, run, size))
+                                .toList();
+                    });
+                });
+    }
+
+    private ScaleReport.Row measure(BenchSession session, ScaleRun run, int crowd) {
+        progress.accept("measuring with " + crowd + " subscribers");
+        return session.with(() -> run.subscribe(crowd), joined -> run.measure(joined, window, kills));
+    }
+}
