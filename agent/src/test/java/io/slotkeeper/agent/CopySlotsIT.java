@@ -78,6 +78,33 @@ class CopySlotsIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void copiesAreDeletedThoughTheNodeKnowsNoOwnerOfTheirSlot(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formed(binary);
+                SlotData data = new SlotData(harness.redis.addresses()).fill("o", EACH, 5, 2)) {
+            prepare(harness);
+            copy(harness, CopyStep.BEGIN, 0);
+            copyAll(harness);
+            assertThat((long) ask(harness, 1, "CLUSTER", "COUNTKEYSINSLOT", "400"))
+                    .isPositive();
+            ask(harness, 1, "CLUSTER", "DELSLOTS", "400");
+            ask(
+                    harness,
+                    1,
+                    "CLUSTER",
+                    "SETSLOT",
+                    "400",
+                    "IMPORTING",
+                    harness.id(0).hex());
+
+            purgeAll(harness, 1, 0);
+
+            assertThat(ask(harness, 1, "DBSIZE")).isEqualTo(0L);
+            assertThat(data.differences()).isEmpty();
+        }
+    }
+
     static Object ask(AgentHarness harness, int node, String... words) {
         try (RedisProbe probe = new RedisProbe(harness.redis.addresses().get(node))) {
             return probe.command(words);

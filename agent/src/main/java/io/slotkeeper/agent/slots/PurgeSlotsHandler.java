@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.copy.SlotCopy;
+import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -129,10 +130,27 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                             : Future.<Void>succeededFuture())
                     .compose(waited -> purge(order, holding, until));
         }
-        return node.run(marks(order, holding.stream().map(Holding::slot).toList()))
-                .compose(marked -> refusal(marked.stream())
-                        .map(Future::succeededFuture)
-                        .orElseGet(() -> delete(order, holding, until)));
+        List<Integer> slots = holding.stream().map(Holding::slot).toList();
+        return node.run(marks(order, slots)).compose(marked -> refusal(marked.stream())
+                .map(Future::succeededFuture)
+                .orElseGet(() -> nameOwner(order, slots).compose(named -> delete(order, holding, until))));
+    }
+
+    /**
+     * A node refuses every command for a slot of which it knows no owner, as when the one it knew has become a replica. While it imports the slot it
+     * hears of no other, so it is told.
+     */
+    private Future<?> nameOwner(SlotOrder.PurgeSlots order, List<Integer> slots) {
+        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+            SlotSet owned = ClusterNodesReply.parse(reply.text()).lines().stream()
+                    .map(ClusterNodeLine::slots)
+                    .reduce(SlotSet.empty(), SlotSet::union);
+            List<Request> requests = slots.stream()
+                    .filter(slot -> !owned.contains(slot))
+                    .flatMap(slot -> SlotCommands.set(SlotMark.Kind.IMPORTING, slot, order.owner()).stream())
+                    .toList();
+            return requests.isEmpty() ? Future.succeededFuture() : node.run(requests);
+        });
     }
 
     private Future<Outcome> delete(SlotOrder.PurgeSlots order, List<Holding> slots, long until) {
