@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FormerPrimary;
@@ -129,6 +130,33 @@ class ConfigEpochIT {
             harness.awaitView(2, view -> view.viewDigest() == harness.view(1).viewDigest());
             assertThat(harness.view(1).slots()).isEqualTo(slots);
         }
+    }
+
+    /** Until they hear of it they hold the slots that it gave up for its own, and have any successor with a lower epoch delete their keys. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aFormerPrimaryThatFollowsTellsAllButItsPrimary(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formed(binary, 3, UnaryOperator.identity());
+                RedisProbe former = probe(harness, 0);
+                RedisProbe successor = probe(harness, 1);
+                RedisProbe witness = probe(harness, 2)) {
+            Awaitility.await()
+                    .until(() -> !former.command("CLUSTER", "NODES").toString().contains("handshake"));
+            long atSuccessor = handshakes(successor);
+            long atWitness = handshakes(witness);
+
+            harness.done(0, new Order.Yield());
+            harness.done(0, new Order.Follow(harness.id(1)));
+
+            Awaitility.await().until(() -> handshakes(witness) > atWitness);
+            assertThat(witness.command("CLUSTER", "NODES").toString()).doesNotContain("0-16383");
+            assertThat(handshakes(successor)).isEqualTo(atSuccessor);
+        }
+    }
+
+    private static long handshakes(RedisProbe node) {
+        return InfoReply.parse(node.command("CLUSTER", "INFO").toString())
+                .number("cluster_stats_messages_meet_received", 0);
     }
 
     private static RedisProbe probe(AgentHarness harness, int node) {

@@ -6,11 +6,15 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.SlotCommands;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
+import io.vertx.redis.client.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Makes the node a replica of a primary that it knows. */
@@ -35,8 +39,25 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     }
 
     private Future<Outcome> follow(NodeId primary) {
-        return node.run(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex()))
-                .compose(reply -> node.refresh().map(read -> verified(primary, reply.error())));
+        List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
+        requests.addAll(announcements(primary));
+        return node.runAndRead(requests)
+                .map(replies -> verified(primary, replies.get(0).error()));
+    }
+
+    /**
+     * Others take a former primary for the owner of the slots that it gave up until they hear that it is a replica: with a heartbeat after seconds, with
+     * a handshake at once. Not with its primary, which may have forgotten it on purpose; and only with those that are connected, since the address of
+     * another may be a stranger's by now.
+     */
+    private List<Request> announcements(NodeId primary) {
+        ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
+        return nodes.myself().primary().isPresent()
+                ? List.of()
+                : SlotCommands.others(nodes, nodes.myself().id()).stream()
+                        .filter(other -> other.connected() && !other.id().equals(primary))
+                        .map(SlotCommands::meet)
+                        .toList();
     }
 
     private Outcome verified(NodeId primary, String error) {

@@ -21,6 +21,7 @@ import java.util.TreeSet;
  *
  * <pre>
  * a former primary of the shard claims its slots with the same epoch or a higher one    it would win as soon as the two meet
+ * one has just given such a claim up                                                    see {@link LingeringClaims}
  * another shard's slots are claimed with the same epoch by a node that does not serve   when it is back, one of the two takes
  *                                                                                       the next epoch, and may win with that
  * slots come from a shard of which such a node claims them with the same epoch or a       it would take them from their new owner
@@ -57,6 +58,8 @@ public final class ConfigEpochs {
     /** Nodes that were told to take a higher epoch, and have not answered. */
     private final Set<NodeId> ordered = new HashSet<>();
 
+    private final LingeringClaims lingering = new LingeringClaims();
+
     private long highestClaim;
     private long highestClaimNanos;
     /** Some node that claims nothing has a higher epoch than this. */
@@ -90,6 +93,7 @@ public final class ConfigEpochs {
         } else {
             serving.remove(shard);
         }
+        lingering.note(view, now);
         if (toPass(view).isPresent()) {
             contested.add(shard);
         } else {
@@ -143,7 +147,8 @@ public final class ConfigEpochs {
 
     /** The epoch that the shard's primary has to go beyond; empty when it need not, and while it does not serve. */
     public OptionalLong toPass(ShardView view) {
-        OptionalLong rival = new Rivals(view).epochToPass();
+        OptionalLong claimed = new Rivals(view).epochToPass();
+        OptionalLong rival = claimed.isPresent() ? claimed : lingering.toPass(view);
         if (rival.isPresent() || idleClaims.isEmpty() || !view.primary().isUpAs(NodeRole.PRIMARY)) {
             return rival;
         }
@@ -155,6 +160,11 @@ public final class ConfigEpochs {
                         .mapToLong(Long::longValue)
                         .filter(claim -> claim >= own)
                         .max();
+    }
+
+    /** Whether the shard's primary could lose its slots to a node if it knew it: by that one's claim, or by what others remember of it. */
+    public boolean isDangerous(ShardView view, NodeId node) {
+        return new Rivals(view).isRival(node) || lingering.isUnpassed(view, node);
     }
 
     private static long epochOf(ShardView view) {

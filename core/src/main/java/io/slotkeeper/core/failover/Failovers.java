@@ -213,7 +213,10 @@ public final class Failovers {
     private void adopt(ShardView view, NodeSight successor) {
         String text =
                 successor.name() + " is the primary of shard " + view.shard().id()
-                        + " without having been elected, and " + view.primary().name() + " follows it.";
+                        + " without having been elected, and " + view.primary().name() + " follows it."
+                        + (successor.view().filter(NodeView::isUnproven).isPresent()
+                                ? " It has started from its disk: writes that only the other one holds may be lost."
+                                : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);
         promotions.elect(
                 promotions.record(view.shard(), successor, ElectionKind.FAILOVER, "PRIMARY_REPLACED", -1, text), times);

@@ -4,7 +4,6 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.Rivals;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -109,12 +108,9 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * nobody knows whether it would.
      */
     Stream<Node> nodesToMeet() {
-        return company().flatMap(other -> {
-            Rivals rivals = new Rivals(context.view(other));
-            return other.nodes()
-                    .filter(node ->
-                            !rivals.isRival(node.id()) && context.sight(node).isUp());
-        });
+        return company().flatMap(other -> other.nodes()
+                .filter(node -> !context.configEpochs().isDangerous(context.view(other), node.id())
+                        && context.sight(node).isUp()));
     }
 
     /**
@@ -181,13 +177,12 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * and the next one tries. A former primary that still claims slots, of whatever shard, must not: it would win them with the higher epoch.
      */
     private boolean canHelp(ShardView contested) {
-        Rivals rivals = new Rivals(contested);
         Node primary = contested.primary().node();
         return context.configEpochs().needsHelp(contested)
                 && (isPrimaryOfMap() || (hasHeardPrimary() && !hasOtherPrimary(primary)))
                 && !sight.node().equals(primary)
                 && nodesOfMap()
-                        .filter(node -> !rivals.isRival(node.id()))
+                        .filter(node -> !context.configEpochs().isDangerous(contested, node.id()))
                         .filter(node -> context.sight(node).isUp())
                         .noneMatch(node -> epochOf(node) > epochOf(primary))
                 && context.configEpochs().takesTurn(sight.id(), context.now());

@@ -46,6 +46,26 @@ class NewerClaimScenarioTest {
         assertThat(cluster.primaryOf("s1").node()).isEqualTo(successor);
     }
 
+    /** Who has heard the claim would tell the successor, which would delete its keys. */
+    @Test
+    void aSuccessorMeetsAFormerPrimaryOnlyAfterItHasPassedTheClaimThatWasGivenUp() {
+        StagedCluster cluster = claimsAreHighest(2, 1);
+        FakeNode successor = cluster.primaryOf("s1").node();
+        FakeAgent former = cluster.replicasOf("s1").get(0);
+        successor.known.remove(former.node().id());
+        cluster.makeClaimant(former, 100, 20);
+        long claim = former.node().configEpoch;
+        cluster.bus().report(former);
+        cluster.redis().gossipEvery(500_000);
+
+        assertThat(cluster.runUntil(() -> former.node().role() == NodeRole.REPLICA, 100))
+                .isTrue();
+        assertThat(cluster.runUntil(() -> successor.known.contains(former.node().id()), 4000))
+                .isTrue();
+
+        assertThat(successor.configEpoch).isGreaterThan(claim);
+    }
+
     /** Until the primary has it, a node that claims its slots would win. */
     @Test
     void anOrderThatIsUnderWayDoesNotHoldUpTheNewerClaim() {

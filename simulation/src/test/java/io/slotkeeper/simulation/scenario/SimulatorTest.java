@@ -65,7 +65,7 @@ class SimulatorTest {
         "DEADLINE_NOT_RECHECKED, 3800",
         "UNCOMMITTED_OBEYED, 0",
         "DISK_FORGETS, 0",
-        "DATA_NOT_TOLD, 3600",
+        "DATA_NOT_TOLD, 5800",
     })
     void everyMistakeIsFound(Flaw flaw, long from) {
         Simulator flawed = new Simulator(EnumSet.of(flaw), flaw == Flaw.DATA_NOT_TOLD);
