@@ -20,6 +20,7 @@ class BenchSubcommandsTest {
                         "compare",
                         "slots",
                         "footprint",
+                        "scale",
                         "soak",
                         "faults",
                         "rebalance",
