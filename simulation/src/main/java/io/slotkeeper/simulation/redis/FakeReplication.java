@@ -68,18 +68,18 @@ final class FakeReplication {
         beginHistory(node, "");
         node.offset = 0;
         node.backlogFrom = NO_BACKLOG;
-        if (!file.replicationId().isEmpty()) {
+        if (file.replicationId().isEmpty()) {
+            return;
+        }
+        if (node.role == NodeRole.REPLICA) {
             node.offset = file.offset();
-            node.mayGoOn = node.role == NodeRole.REPLICA;
-            if (node.mayGoOn) {
-                node.replicationId = file.replicationId();
-            } else if (release.isAtLeast(Release.REDIS_7_0)) {
-                node.formerReplicationId = file.replicationId();
-                node.formerEnd = file.offset();
-                node.backlogFrom = file.offset();
-            } else {
-                node.replicationId = file.replicationId();
-            }
+            node.mayGoOn = true;
+            node.replicationId = file.replicationId();
+        } else if (release.isAtLeast(Release.REDIS_7_0)) {
+            node.offset = file.offset();
+            node.formerReplicationId = file.replicationId();
+            node.formerEnd = file.offset();
+            node.backlogFrom = file.offset();
         }
     }
 

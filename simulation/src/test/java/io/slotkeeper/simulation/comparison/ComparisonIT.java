@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.testkit.RedisBinary;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,5 +33,20 @@ class ComparisonIT {
     void simulatedNodesDoWhatServersDo(RedisBinary binary) throws InterruptedException {
         Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, AT_ONCE, done -> {});
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
+    }
+
+    /** The first replica that connects would give it a new history, whatever it began with. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void soDoesAPrimaryThatStartsFromItsDumpWhileNoReplicaConnects(RedisBinary binary) {
+        List<Step> steps = List.of(
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.SAVE, 0, 0),
+                new Step(NodeAction.KILL, 1, 0),
+                new Step(NodeAction.KILL, 0, 0),
+                new Step(NodeAction.START, 0, 0));
+
+        assertThat(new Comparison(binary).run(new Schedule(0, new Layout(2, 1, false), steps)))
+                .isEmpty();
     }
 }
