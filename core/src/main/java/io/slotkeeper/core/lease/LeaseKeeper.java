@@ -31,8 +31,7 @@ import java.util.OptionalLong;
  * without its data                                              can tell; so the node is fenced until then
  * primary, writes paused    of no matter                        fences the node when the pause was not ended by order: a
  *                           once the pause is over              replica may have been promoted, or slots given away; only a
- *                                                               leader lifts that. A process that restarts has forgotten its
- *                                                               pause, which is then over at once
+ *                                                               leader lifts that. A process that restarts has forgotten its pause, or that fence: the pause is over at once
  * </pre>
  *
  * <p>The right to serve belongs to one process (run id) and lasts until the latest of: {@code lease} after an acknowledged
@@ -231,6 +230,9 @@ public final class LeaseKeeper {
 
     /** Another process: it inherits no right, and no fence. A fence that it has already is of somebody else. */
     private void begin(LeaseEvent.NodeSeen seen, long now) {
+        if (fencedByPause) {
+            pause.fenceLost();
+        }
         runId = seen.runId();
         fencedByOrder = seen.fenced();
         fenceEpoch = 0;

@@ -28,6 +28,11 @@ final class WritePause {
         on = false;
     }
 
+    /** The fence that stood for it has ended with its process. */
+    void fenceLost() {
+        forgotten = true;
+    }
+
     void processGone() {
         forgotten |= on;
         on = false;

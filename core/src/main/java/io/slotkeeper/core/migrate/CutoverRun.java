@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The second half of a {@link CopyRun}: the log has given the slots of a copied window to the target, and the nodes follow.
@@ -46,6 +47,9 @@ final class CutoverRun extends WindowRun {
     private long sinceNanos;
     /** The source has given the slots away, and the target does not know it. */
     private boolean givenAlone;
+
+    /** When this run ordered the pause that the source confirmed last. */
+    private OptionalLong pausedNanos = OptionalLong.empty();
 
     private boolean targetTold;
     private boolean switchFailed;
@@ -91,6 +95,7 @@ final class CutoverRun extends WindowRun {
         super.restart();
         sinceNanos = port.now().nanos();
         givenAlone = false;
+        pausedNanos = OptionalLong.empty();
         targetTold = false;
         switchFailed = false;
         asked = false;
@@ -132,9 +137,7 @@ final class CutoverRun extends WindowRun {
             giveAlone(from, to, window().move().slots());
         } else if (!able && !targetTold) {
             if (outranks(to, from)) {
-                SlotMark mark = new SlotMark(SlotMark.Kind.NODE, window().move().slots(), target);
-                wholeEpochs = List.of();
-                mark(to, mark, SWITCH_MILLIS, result -> targetTold = result.done());
+                takeAlone(from, to, sourceServes);
             }
         } else if (serve(from, to) && budget.beginTaking(window().number(), target)) {
             budget.insist(window().number(), source, target);
@@ -148,6 +151,30 @@ final class CutoverRun extends WindowRun {
                 }
             });
         }
+    }
+
+    /** A source that has restarted together with its agent knows of no pause any more: its writes wait anew before the target takes any. */
+    private void takeAlone(Shard from, Shard to, boolean sourceServes) {
+        SlotSet slots = window().move().slots();
+        if (sourceServes && port.owned(from.primary()).intersects(slots) && !isSourcePaused()) {
+            long ordered = port.now().nanos();
+            Order pause = new Order.PauseWrites(SlotOrder.CopySlots.PAUSE_MILLIS);
+            order(
+                    from.primary(),
+                    from.id(),
+                    pause,
+                    SWITCH_MILLIS,
+                    result -> pausedNanos = result.done() ? OptionalLong.of(ordered) : OptionalLong.empty());
+            return;
+        }
+        wholeEpochs = List.of();
+        mark(to, new SlotMark(SlotMark.Kind.NODE, slots, target), SWITCH_MILLIS, result -> targetTold = result.done());
+    }
+
+    /** For longer than an order to the target is valid. */
+    private boolean isSourcePaused() {
+        return pausedNanos.isPresent()
+                && port.now().millisSince(pausedNanos.getAsLong()) < SlotOrder.CopySlots.PAUSE_MILLIS - SWITCH_MILLIS;
     }
 
     /** The slots are the target's, alive or dead. Those that the source keeps must not wait for it. */

@@ -58,6 +58,19 @@ class FencingTest extends KeptNode {
     }
 
     @Test
+    void fenceForAPauseOutlastsEveryRestart() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        step(new LeaseEvent.WritesPaused(300_000_000), 50);
+        primary("y", 100);
+        step(new LeaseEvent.FenceEnded(true), 101);
+
+        assertThat(primary("z", 200)).contains(new LeaseEffect.Fence());
+        step(new LeaseEvent.FenceEnded(true), 201);
+        assertThat(grant(1, "z", 200, 210)).noneMatch(LeaseEffect.Unfence.class::isInstance);
+    }
+
+    @Test
     void pauseThatWasEndedWhileTheProcessWasAwayLeavesNothingBehind() {
         primary("x", 0);
         grant(1, "x", 0, 10);

@@ -92,6 +92,32 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
+    /** Neither of the two knows that writes were to wait, and the order to give the slots away gets lost. */
+    @Test
+    void aSourceThatHasRestartedWithItsAgentTakesNoWritesBesideTheTarget() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        cluster.run(10);
+        cluster.loseLeader();
+        source.stop();
+        cluster.restartUnseen(source, false);
+        source.restart();
+        cluster.run(2500);
+        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        cluster.changeLeader();
+
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s2").node().slots().contains(0), 10_000))
+                .isTrue();
+        assertThat(cluster.acceptsWrites(source) && source.node().slots().contains(0))
+                .isFalse();
+        assertThat(cluster.runUntil(
+                        () -> !cluster.log().state().operations().hasLive() && cluster.acceptsWrites(source), 10_000))
+                .isTrue();
+    }
+
     private static boolean hasSwitched(StagedCluster cluster) {
         return cluster.log().state().operations().windows().anyMatch(w -> w.state() == MoveWindow.State.SWITCHED);
     }
