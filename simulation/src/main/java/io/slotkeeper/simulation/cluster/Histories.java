@@ -128,14 +128,16 @@ public final class Histories implements FakeRedisCluster.Listener {
         }
     }
 
-    /** Its primary had come back without data and taken some writes since: whoever has what it lost, or far more, keeps that ({@code Coverage}). */
+    /** Its primary had come back without data and taken some writes since: whoever has what it lost, a later note, or far more, keeps that ({@code Coverage}). */
     private void givenUpForMore(Election election) {
         Write held = cluster.redis().node(election.candidate()).data;
         Write promised = last.get(election.shard());
         boolean bringsBack = forgotten.getOrDefault(election.former(), List.of()).stream()
                 .anyMatch(before -> !Write.holds(promised, Write.common(before, held)));
-        if (number(held) > FAR_MORE * number(promised)
-                || (bringsBack && cluster.redis().node(election.former()).syncHeld)) {
+        FakeNode former = cluster.redis().node(election.former());
+        boolean notedLater =
+                !former.elected && !former.lineage.covers(cluster.redis().node(election.candidate()).lineage);
+        if (number(held) > FAR_MORE * number(promised) || ((bringsBack || notedLater) && former.syncHeld)) {
             lost += number(promised) - number(Write.common(promised, held));
             last.put(election.shard(), held);
         }
@@ -247,7 +249,7 @@ public final class Histories implements FakeRedisCluster.Listener {
     public void forgot(FakeNode node, boolean mayBeLost) {
         forgotten.computeIfAbsent(node.id, id -> new ArrayList<>()).add(node.held);
         String shard = shardOf(node);
-        if (mayBeLost || isAloneWithOldData(node)) {
+        if (mayBeLost || isAloneWithOldData(node) || hasGivenAllAway(shard)) {
             excused.add(shard);
         } else {
             Write left = leftOf(shard);
@@ -296,16 +298,20 @@ public final class Histories implements FakeRedisCluster.Listener {
             last.put(shard, primary.data);
             return;
         }
-        boolean givenAway =
-                cluster.map().shard(shard).filter(s -> s.slots().isEmpty()).isPresent();
+
         require(
                 excused.contains(shard)
-                        || givenAway
+                        || hasGivenAllAway(shard)
                         || Write.holds(primary.data, held)
                         || cluster.redis().nodes().stream().anyMatch(n -> n != replica && isKeptBy(n, held)),
                 () -> "a full copy from " + cluster.nameOf(primary) + " overwrites the writes after "
                         + number(Write.common(primary.data, held)) + " up to " + number(held) + " of " + shard
                         + ", which only " + cluster.nameOf(replica) + " holds");
+    }
+
+    /** What it accepted is kept by the new owners of its slots. */
+    private boolean hasGivenAllAway(String shard) {
+        return cluster.map().shard(shard).filter(s -> s.slots().isEmpty()).isPresent();
     }
 
     /** Written between the same two notes: that is not told apart (docs/design/data.md). */

@@ -140,7 +140,7 @@ public final class FakeNode {
     public long pausedUntilNanos = Long.MIN_VALUE;
     public boolean syncHeld = true;
     /** It was promoted while it held copies back: what it has is what counts. */
-    boolean elected;
+    public boolean elected;
 
     public boolean configured;
     public String runId;
