@@ -25,7 +25,8 @@ import java.util.Optional;
  * both started from dumps of one history, the replica from the later one, and
  * the primary has hardly been written to since                                  LESS
  *                             has been written to                               APART
- * lineages ({@link Lineage}): the primary's covers the replica's                ALL
+ * lineages ({@link Lineage}): alike, and the replica is beyond its dump         LESS
+ *                             the primary's covers the replica's                ALL
  *                             the replica's covers the primary's, and that one
  *                             has hardly been written to since                  LESS
  *                             any other                                         APART
@@ -124,9 +125,16 @@ public enum Coverage {
 
     private static Coverage byLineage(NodeSight primary, NodeSight replica, Lineage mine, Lineage theirs) {
         if (mine.covers(theirs)) {
-            return ALL;
+            return theirs.covers(mine) && isBeyondDump(primary, replica) ? LESS : ALL;
         }
         return theirs.covers(mine) ? lessOrApart(primary, replica) : APART;
+    }
+
+    /** Offsets go on through a promotion: a primary that died before it could note one may have fed the replica under another id. */
+    private static boolean isBeyondDump(NodeSight primary, NodeSight replica) {
+        return !primary.view().orElseThrow().resumed().replicationId().isEmpty()
+                && replica.view().orElseThrow().synced()
+                && replica.offset() > primary.offset();
     }
 
     /** The replica holds more of what was on the disks: that counts unless the primary has been written to since. */

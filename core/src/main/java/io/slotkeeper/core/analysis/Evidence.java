@@ -46,11 +46,34 @@ public final class Evidence {
      * A former primary claims the slots still and holds what its successor has lost, which died and came back with an older copy before the
      * two could hear of each other.
      */
-    public static boolean isFormerWithMore(ShardView view, NodeSight replica) {
+    private static boolean isFormerWithMore(ShardView view, NodeSight replica) {
         return claims(view, replica)
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary().view().filter(NodeView::isUnproven).isPresent()
                 && Coverage.of(view.primary(), replica) == Coverage.LESS;
+    }
+
+    /**
+     * Whether a replica is not to take over before such a former primary follows, and the two can be compared. One whose slots are not its
+     * successor's never will, as it would delete its keys: then a replica that was in sync, or has all that is noted in its data, does not wait.
+     */
+    public static boolean waitsForFormer(ShardView view, NodeSight replica) {
+        boolean synced = replica.view().filter(NodeView::synced).isPresent();
+        return view.anyReplica(former -> isFormerWithMore(view, former)
+                && (haveSameSlots(former, view.primary()) || !(synced || covers(replica, former))));
+    }
+
+    private static boolean haveSameSlots(NodeSight one, NodeSight other) {
+        return one.view().map(NodeView::slots).equals(other.view().map(NodeView::slots));
+    }
+
+    private static boolean covers(NodeSight one, NodeSight other) {
+        Optional<Lineage> noted = other.data().flatMap(DataReport::lineage);
+        return noted.flatMap(Lineage::last).isPresent()
+                && one.data()
+                        .flatMap(DataReport::lineage)
+                        .filter(newer -> newer.covers(noted.get()))
+                        .isPresent();
     }
 
     /** A primary that has started feeds no replica: one of them holds what it may lack, and only people can say whose data counts. */
@@ -149,14 +172,7 @@ public final class Evidence {
     public static boolean holdsFarMore(ShardView view, NodeSight node) {
         long keys = node.view().map(NodeView::keys).orElse(0L);
         long served = view.primary().view().map(NodeView::keys).orElse(0L);
-        Optional<Lineage> mine = node.data().flatMap(DataReport::lineage);
-        boolean covered = mine.flatMap(Lineage::last).isPresent()
-                && view.primary()
-                        .data()
-                        .flatMap(DataReport::lineage)
-                        .filter(newer -> newer.covers(mine.get()))
-                        .isPresent();
-        return keys / FAR_MORE_KEYS > served && !covered;
+        return keys / FAR_MORE_KEYS > served && !covers(view.primary(), node);
     }
 
     /** It was the primary, owns no slot any more, and would delete those keys to follow the present one: only people can say that it may. */

@@ -23,9 +23,12 @@ public record Rivals(ShardView shard) {
      */
     public boolean isRival(NodeId id) {
         return shard.anyReplica(replica -> replica.id().equals(id)
-                && (replica.view().isEmpty()
-                        ? replica.agentLost()
-                        : wouldWin(replica) || (!replica.isGone() && claimsAsPrimary(replica))));
+                && (replica.view().isEmpty() ? replica.agentLost() : wouldWin(replica) || mayRunAndClaim(replica)));
+    }
+
+    /** Whether a node claimed slots of the shard when it was last heard, and is not known to be gone. */
+    public boolean mayRunAndClaim(NodeSight node) {
+        return !node.isGone() && claimsAsPrimary(node);
     }
 
     /** The highest config epoch of a rival; empty without rivals, and while the primary does not serve. */

@@ -298,9 +298,9 @@ public final class Failovers {
     private Map<NodeId, Exclusion> barred(Shard shard) {
         Map<NodeId, Exclusion> barred = new HashMap<>(context.cutOff(shard));
         ShardView view = context.view(shard);
-        if (view.anyReplica(replica -> Evidence.isFormerWithMore(view, replica))) {
-            shard.replicas().forEach(replica -> barred.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
-        }
+        view.replicas().stream()
+                .filter(replica -> Evidence.waitsForFormer(view, replica))
+                .forEach(replica -> barred.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
         barred.putAll(promotions.barred());
         return barred;
     }

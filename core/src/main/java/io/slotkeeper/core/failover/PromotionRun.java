@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.OpenSlots;
+import io.slotkeeper.core.context.Rivals;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
@@ -178,7 +178,9 @@ abstract class PromotionRun {
                     || context.configEpochs().mayHaveRisen(node.id());
             if (unknown && node.id().equals(former.id())) {
                 formers.add(new FormerPrimary(node.id(), Long.MAX_VALUE));
-            } else if (shared || Evidence.claims(view, node) || node.id().equals(former.id())) {
+            } else if (shared
+                    || new Rivals(view).mayRunAndClaim(node)
+                    || node.id().equals(former.id())) {
                 formers.add(new FormerPrimary(node.id(), shared ? claim + 1 : claim));
             }
         });

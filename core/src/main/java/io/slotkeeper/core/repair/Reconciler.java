@@ -173,13 +173,24 @@ public final class Reconciler {
                 (agent, known) -> known != null && known.rule == rule.get()
                         ? known
                         : new Need(rule.get(), context.now().nanos()));
-        boolean waits = isRecent(before.get(need.rule));
-        if (!waits && context.now().millisSince(need.sinceNanos) >= need.rule.patienceMillis() && isItsTurn(need)) {
-            Order order = need.rule.order(repairCase);
-            if (!decidesOwner(order) || (leases.mayOrder(node) && leases.isLeadershipFresh())) {
-                send(view.shard(), sight, need.rule, order);
+        if (context.now().millisSince(need.sinceNanos) >= need.rule.patienceMillis() && isItsTurn(need)) {
+            RepairRule next = need.rule
+                    .prerequisite()
+                    .filter(first -> !isDone(before.get(first)))
+                    .orElse(need.rule);
+            Order order = next.order(repairCase);
+            if (!isRecent(before.get(next)) && mayOrder(node, order)) {
+                send(view.shard(), sight, next, order);
             }
         }
+    }
+
+    private boolean mayOrder(Node node, Order order) {
+        return !decidesOwner(order) || (leases.mayOrder(node) && leases.isLeadershipFresh());
+    }
+
+    private static boolean isDone(Attempt attempt) {
+        return attempt != null && attempt.done;
     }
 
     private boolean isUrgencyDue(Node node) {

@@ -199,6 +199,11 @@ enum RepairRule {
         return this == FENCE || this == BUMP_EPOCH;
     }
 
+    /** The row that is carried out before this one. A node that has fenced itself would serve again as soon as the others follow it. */
+    Optional<RepairRule> prerequisite() {
+        return this == REUNITE ? Optional.of(FENCE) : Optional.empty();
+    }
+
     /** Whether it is part of how the cluster works, so that nobody needs to read of it. */
     boolean isRoutine() {
         return this == OUTRANK;

@@ -58,6 +58,11 @@ class CoverageTest {
                                 4),
                         told(alsoFromDump(900), OLD, 4),
                         APART),
+                row(
+                        "a dump of before its promotion, which only the replica's offset shows",
+                        told(sight(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)), OLD, 4),
+                        told(replica(REPLICA), OLD, 5),
+                        LESS),
                 row("the whole file", told(primary("other", 0), NEW, 4), told(replica(REPLICA), NEW, 5), ALL),
                 row("an old file", told(primary("other", 0), OLD, 4), told(replica(REPLICA), NEW, 5), LESS),
                 row(

@@ -3,7 +3,11 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
@@ -118,7 +122,9 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.primaryOf("s1")).as(cluster::trace).isEqualTo(successor);
         assertThat(cluster.acceptsWrites(successor)).isTrue();
         assertThat(successor.node().keys()).isEqualTo(2);
-        assertThat(former.node().keys()).isEqualTo(2);
+        // Without notes in the data, people are asked before it gives up so many.
+        assertThat(former.node().keys()).isEqualTo(release == Release.REDIS_6_2 ? 100 : 2);
+        assertThat(status(cluster).contains("To keep what")).isEqualTo(release == Release.REDIS_6_2);
     }
 
     /** Redis 6.2 keeps no notes: nobody can tell whether a successor that has restarted has everything. */
@@ -143,6 +149,65 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         assertThat(former.node().keys()).isEqualTo(before);
         assertThat(successor.node().keys()).isEqualTo(before + 5);
+    }
+
+    /** Its own fence would end with the first endorsement, whatever the log says. */
+    @Test
+    void aFormerPrimaryIsFencedByOrderBeforeItMeetsItsSuccessor() {
+        StagedCluster cluster = StagedCluster.formed(1, 1, true);
+        FakeAgent former = cluster.primaryOf("s1");
+        FakeAgent successor = cluster.replicasOf("s1").get(0);
+        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.isolate(former);
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
+                .isTrue();
+        cluster.restoreUnseen(successor);
+        part(former, successor);
+        int meetings = cluster.sent(Order.Meet.class).size();
+        cluster.healNetwork();
+
+        assertThat(cluster.runUntil(() -> cluster.sent(Order.Meet.class).size() > meetings, 5000))
+                .isTrue();
+        assertThat(cluster.sent(Order.Fence.class)).hasSize(1);
+    }
+
+    /** Slots have come to the shard since, so the former primary would delete its keys rather than follow. */
+    @Test
+    void aReplicaDoesNotWaitForAFormerPrimaryThatCannotFollow() {
+        StagedCluster cluster = StagedCluster.formed(1, 2);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent former = cluster.replicasOf("s1").get(0);
+        FakeAgent replica = cluster.replicasOf("s1").get(1);
+        cluster.makeClaimant(former, 100, -1);
+        former.node().own(SlotSet.parse("0-999"));
+        part(former, primary);
+        cluster.bus().report(former);
+        cluster.restartUnseen(primary, true);
+        former.next(OrderType.YIELD, Reaction.FAIL);
+
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica), 5000))
+                .as(cluster::trace)
+                .isTrue();
+        assertThat(replica.node().keys()).isEqualTo(100);
+    }
+
+    /** It may take a higher config epoch in the moment in which it is back. */
+    @Test
+    void theSecondSuccessorForgetsAFormerPrimaryThatIsStillCutOff() {
+        StagedCluster cluster = StagedCluster.formed(1, 2, true);
+        FakeAgent former = cluster.primaryOf("s1");
+        cluster.isolate(former);
+        assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 8000)).isTrue();
+        cluster.run(3000);
+        cluster.crash(cluster.primaryOf("s1"));
+
+        assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 3000)).isTrue();
+        assertThat(cluster.primaryOf("s1").node().known())
+                .doesNotContain(former.node().id());
+        cluster.healNetwork();
+        assertThat(cluster.runUntil(
+                        () -> former.node().follows(cluster.primaryOf("s1").node()), 20_000))
+                .isTrue();
     }
 
     /** They do not know each other any more. */
