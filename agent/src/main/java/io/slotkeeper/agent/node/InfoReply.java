@@ -1,10 +1,9 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.protocol.Resumed;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The fields of {@code INFO} or {@code CLUSTER INFO}. Immutable. */
 public final class InfoReply {
@@ -22,34 +21,41 @@ public final class InfoReply {
 
     private static final Pattern NO_HISTORY = Pattern.compile("0*");
 
-    private final Map<String, String> fields;
+    /** Searched when it is asked: an agent reads some dozen of several hundred fields a second. */
+    private final String lines;
 
-    private static final Pattern REPLICA = Pattern.compile("slave\\d+");
-
-    private InfoReply(Map<String, String> fields) {
-        this.fields = Map.copyOf(fields);
+    private InfoReply(String lines) {
+        this.lines = lines;
     }
 
-    /** Parses {@code name:value} lines; all other lines are passed over. */
+    /** Takes {@code name:value} lines; all other lines are passed over. */
     public static InfoReply parse(String text) {
-        Map<String, String> fields = new HashMap<>();
-        text.lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            if (colon > 0 && line.charAt(0) != '#') {
-                fields.put(line.substring(0, colon), line.substring(colon + 1).strip());
+        return new InfoReply(text);
+    }
+
+    /** Where the value of a field begins; -1 without one. */
+    private int valueAt(String name) {
+        for (int at = lines.indexOf(name); at >= 0 && at < lines.length(); at = lines.indexOf(name, at + 1)) {
+            if ((at == 0 || lines.charAt(at - 1) == '\n') && lines.startsWith(":", at + name.length())) {
+                return at + name.length() + 1;
             }
-        });
-        return new InfoReply(fields);
+        }
+        return -1;
     }
 
     /** Whether there is such a field. */
     public boolean has(String name) {
-        return fields.containsKey(name);
+        return valueAt(name) >= 0;
     }
 
     /** The field, or an empty text. */
     public String text(String name) {
-        return fields.getOrDefault(name, "");
+        int from = valueAt(name);
+        if (from < 0) {
+            return "";
+        }
+        int end = lines.indexOf('\n', from);
+        return lines.substring(from, end < 0 ? lines.length() : end).strip();
     }
 
     /** The field, or what is given when it is missing or no number. */
@@ -71,10 +77,9 @@ public final class InfoReply {
 
     /** INFO replication: how many replicas of this primary receive its writes. */
     public long onlineReplicas() {
-        return fields.entrySet().stream()
-                .filter(field -> REPLICA.matcher(field.getKey()).matches())
-                .filter(field -> !isFollower(field.getValue()))
-                .filter(field -> field.getValue().contains("state=online"))
+        return IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
+                .mapToObj(i -> text("slave" + i))
+                .filter(replica -> !isFollower(replica) && replica.contains("state=online"))
                 .count();
     }
 

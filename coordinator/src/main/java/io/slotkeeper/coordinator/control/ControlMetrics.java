@@ -3,17 +3,17 @@ package io.slotkeeper.coordinator.control;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
+import io.slotkeeper.core.overview.ShardStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -39,16 +39,16 @@ final class ControlMetrics {
     private final AtomicLong loopLagMillis = new AtomicLong();
     private final AtomicLong leader = new AtomicLong();
     private final AtomicLong ready = new AtomicLong();
-    private final MultiGauge findings;
-    private final MultiGauge heartbeatAges;
-    private final MultiGauge replicationLags;
-    private final MultiGauge leases;
-    private final MultiGauge operationKeys;
-    private final MultiGauge operationRates;
-    private final MultiGauge operationBytes;
-    private final MultiGauge operationMovedKeys;
-    private final MultiGauge operationMovedBytes;
-    private final MultiGauge operationLeft;
+    private final GaugeSeries findings;
+    private final GaugeSeries heartbeatAges;
+    private final GaugeSeries replicationLags;
+    private final GaugeSeries leases;
+    private final GaugeSeries operationKeys;
+    private final GaugeSeries operationRates;
+    private final GaugeSeries operationBytes;
+    private final GaugeSeries operationMovedKeys;
+    private final GaugeSeries operationMovedBytes;
+    private final GaugeSeries operationLeft;
 
     ControlMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -63,12 +63,10 @@ final class ControlMetrics {
                 .description("1 while the primary of every slot takes writes")
                 .register(registry);
         findings = gauge("slotkeeper.finding", "1 while a diagnosis holds");
-        heartbeatAges = MultiGauge.builder("slotkeeper.heartbeat.age.seconds")
-                .description("age of the newest report of an agent")
-                .register(registry);
-        replicationLags = MultiGauge.builder("slotkeeper.replication.lag.bytes")
-                .description("largest replication lag among the replicas of a shard, -1 when unknown")
-                .register(registry);
+        heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the newest report of an agent");
+        replicationLags = gauge(
+                "slotkeeper.replication.lag.bytes",
+                "largest replication lag among the replicas of a shard, -1 when unknown");
         leases = gauge("slotkeeper.lease.seconds", "how long the leases of a shard's primary last");
         operationKeys = gauge("slotkeeper.operation.keys", "keys of the slots that the operation under way moves");
         operationRates = gauge("slotkeeper.operation.keys.per.second", "how fast the operation under way moves keys");
@@ -81,8 +79,8 @@ final class ControlMetrics {
                 gauge("slotkeeper.operation.left.seconds", "until the operation under way has ended, -1 when unknown");
     }
 
-    private MultiGauge gauge(String name, String description) {
-        return MultiGauge.builder(name).description(description).register(registry);
+    private GaugeSeries gauge(String name, String description) {
+        return new GaugeSeries(registry, name, description);
     }
 
     private Timer timer(String name, String description, Tags tags) {
@@ -139,47 +137,27 @@ final class ControlMetrics {
     /** Takes the gauges over from an overview. */
     void observe(ClusterOverview overview) {
         ready.set(overview.ready() ? 1 : 0);
-        findings.register(findings(overview), true);
-        List<MultiGauge.Row<?>> ages = overview.nodes().stream()
-                .<MultiGauge.Row<?>>map(
-                        n -> MultiGauge.Row.of(Tags.of("agent", n.agent()), n.reportAgeMillis() / 1000.0))
-                .toList();
-        heartbeatAges.register(ages, true);
-        List<MultiGauge.Row<?>> lags = overview.shards().stream()
-                .<MultiGauge.Row<?>>map(
-                        s -> MultiGauge.Row.of(Tags.of("shard", s.shard().id()), s.maxLagBytes()))
-                .toList();
-        replicationLags.register(lags, true);
-        leases.register(
-                overview.shards().stream()
-                        .<MultiGauge.Row<?>>map(s ->
-                                MultiGauge.Row.of(Tags.of("shard", s.shard().id()), s.leaseMillis() / 1000.0))
-                        .toList(),
-                true);
+        findings.set(findings(overview), labels -> labels, labels -> 1);
+        heartbeatAges.set(
+                overview.nodes(), node -> Tags.of("agent", node.agent()), node -> node.reportAgeMillis() / 1000.0);
+        Function<ShardStatus, Tags> shard =
+                status -> Tags.of("shard", status.shard().id());
+        replicationLags.set(overview.shards(), shard, ShardStatus::maxLagBytes);
+        leases.set(overview.shards(), shard, status -> status.leaseMillis() / 1000.0);
         List<LiveProgress> live = overview.operation().stream().toList();
-        operationKeys.register(rows(live, LiveProgress::keysTotal), true);
-        operationRates.register(rows(live, LiveProgress::keysPerSecond), true);
-        operationBytes.register(rows(live, LiveProgress::bytesPerSecond), true);
-        operationMovedKeys.register(rows(live, LiveProgress::keys), true);
-        operationMovedBytes.register(rows(live, LiveProgress::bytes), true);
-        operationLeft.register(rows(live, l -> l.etaMillis() < 0 ? -1 : l.etaMillis() / 1000.0), true);
+        Function<LiveProgress, Tags> operation = progress -> Tags.of("operation", Long.toString(progress.operation()));
+        operationKeys.set(live, operation, LiveProgress::keysTotal);
+        operationRates.set(live, operation, LiveProgress::keysPerSecond);
+        operationBytes.set(live, operation, LiveProgress::bytesPerSecond);
+        operationMovedKeys.set(live, operation, LiveProgress::keys);
+        operationMovedBytes.set(live, operation, LiveProgress::bytes);
+        operationLeft.set(live, operation, l -> l.etaMillis() < 0 ? -1 : l.etaMillis() / 1000.0);
     }
 
-    /** Each once, though several nodes may have the same. */
-    private static List<MultiGauge.Row<?>> findings(ClusterOverview overview) {
+    private static List<Tags> findings(ClusterOverview overview) {
         Stream<Tags> ofShards = overview.shards().stream().flatMap(status -> status.findings().stream()
                 .map(finding -> Tags.of("shard", status.shard().id(), "code", finding.code())));
         Stream<Tags> ofAll = overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
-        return Stream.concat(ofShards, ofAll)
-                .distinct()
-                .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, 1))
-                .toList();
-    }
-
-    private static List<MultiGauge.Row<?>> rows(List<LiveProgress> live, ToDoubleFunction<LiveProgress> figure) {
-        return live.stream()
-                .<MultiGauge.Row<?>>map(l ->
-                        MultiGauge.Row.of(Tags.of("operation", Long.toString(l.operation())), figure.applyAsDouble(l)))
-                .toList();
+        return Stream.concat(ofShards, ofAll).toList();
     }
 }

@@ -89,12 +89,13 @@ public final class AgentNews {
 
     /** Why an agent has killed the process that it last saw. */
     KillReason killed(Node node, Optional<AgentSession> session) {
-        return Optional.ofNullable(notes.get(node.agent()))
-                .map(Noted::note)
-                .filter(note -> session.flatMap(s -> s.report().view())
-                        .filter(view -> view.runId().equals(note.killedRun()))
-                        .isPresent())
-                .map(AgentNote::reason)
+        Noted last = notes.get(node.agent());
+        if (last == null || last.note.reason() == KillReason.NONE) {
+            return KillReason.NONE;
+        }
+        return session.flatMap(s -> s.report().view())
+                .filter(view -> view.runId().equals(last.note.killedRun()))
+                .map(view -> last.note.reason())
                 .orElse(KillReason.NONE);
     }
 }

@@ -35,9 +35,12 @@ public record Operations(List<Operation> all, long nextId) {
 
     /** The one that moves slots, or stands still in the middle of it. */
     public Optional<Operation> current() {
-        return all.stream()
-                .filter(o -> o.isLive() && o.state() != OperationState.QUEUED)
-                .findFirst();
+        for (Operation operation : all) {
+            if (operation.isLive() && operation.state() != OperationState.QUEUED) {
+                return Optional.of(operation);
+            }
+        }
+        return Optional.empty();
     }
 
     /** What a queued operation waits for, one clause: the one that is under way, or else the first in the queue. */
@@ -55,9 +58,14 @@ public record Operations(List<Operation> all, long nextId) {
                 : "";
     }
 
-    /** Whether any has not ended. */
+    /** Whether any has not ended. A plain loop: it is asked at every report. */
     public boolean hasLive() {
-        return all.stream().anyMatch(Operation::isLive);
+        for (Operation operation : all) {
+            if (operation.isLive()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The operation if it has that window, and the window is in such a state. */

@@ -364,12 +364,9 @@ enum RepairRule {
     private static SlotSet untaken(RepairCase c) {
         boolean mayTake = c.isPrimaryOfMap() && c.reportsRole(NodeRole.PRIMARY);
         Shard shard = c.shard().shard();
-        return mayTake
-                ? c.context()
-                        .state()
-                        .maintenance()
-                        .untaken(shard.id())
-                        .intersect(shard.slots())
+        SlotSet given = c.shard().untaken();
+        return mayTake && !given.isEmpty()
+                ? given.intersect(shard.slots())
                         .minus(c.reported().slots())
                         .minus(OpenSlots.underMigrationOf(c.context().state(), shard.id()))
                 : SlotSet.empty();
