@@ -211,7 +211,7 @@ public final class Histories implements FakeRedisCluster.Listener {
     private void checkNotWonBack(MoveWindow window, FakeNode node, FakeNode winner) {
         SlotMap map = cluster.map();
         SlotSet lost = window.move().slots().intersect(node.slots).intersect(winner.slots);
-        boolean back = window.state() == MoveWindow.State.SWITCHED
+        boolean back = !window.isOpen()
                 && map.shard(window.move().to())
                         .filter(to -> to.primary().id().equals(node.id))
                         .isPresent()

@@ -142,11 +142,15 @@ final class FakeGossip {
         return other != node && other.up && !other.hung && node.known.contains(other.id) && connected.test(other, node);
     }
 
-    /** Of two primaries with one config epoch, the one with the lower node id takes a new one (Redis Cluster specification). */
+    /**
+     * Of two primaries with one config epoch, the one with the lower node id takes a new one (Redis Cluster specification). It takes a
+     * message of the other, which names the epoch that this one has by then.
+     */
     private void settleCollision(FakeNode node, FakeNode other) {
         boolean collide = node.role == NodeRole.PRIMARY
                 && other.role == NodeRole.PRIMARY
                 && node.configEpoch == told(other)
+                && node.configEpoch == other.configEpoch
                 && node.configEpoch > 0;
         if (collide && node.id.compareTo(other.id) < 0) {
             raise(node);
