@@ -106,6 +106,11 @@ public abstract sealed class ClusterModel permits LoopContext {
         return leader;
     }
 
+    /** For how long this coordinator has led, or followed. */
+    public long ledMillis() {
+        return now.millisSince(leaderSinceNanos);
+    }
+
     public long term() {
         return term;
     }

@@ -354,12 +354,19 @@ final class FailoverRun extends PromotionRun {
     /** One that is gone is given up by {@link #attendTo}. */
     private void promotionFailed(String why) {
         NodeSight sight = context.sight(candidate);
-        if (hasRestarted()) {
+        if (hasRestarted() || isFormerBackWithLess()) {
             attendTo();
         } else if (mayBePromoted && sight.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, why);
         } else if (!mayBePromoted && !sight.isGone()) {
             abort(AbortCode.PROMOTION_FAILED, why);
         }
+    }
+
+    /** It is fenced before the candidate gets its last try: were the election given up, it would take writes that the next one loses. */
+    private boolean isFormerBackWithLess() {
+        return !isFenced(context.sight(former))
+                && ShardAnalyzer.analyze(context.view(shard)).stream()
+                        .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
     }
 }

@@ -87,7 +87,7 @@ abstract class PromotionRun {
     }
 
     private boolean wasPromoted(NodeSight sight) {
-        return sight.view().filter(v -> v.isPrimaryOf(shard.slots())).isPresent();
+        return sight.view().filter(v -> v.isPrimaryOf(due())).isPresent();
     }
 
     void order(Node node, Order order, long notAfterNanos, long timeoutMillis, Consumer<CommandOutcome> then) {
@@ -98,23 +98,15 @@ abstract class PromotionRun {
     /** The order to promote, with what the new primary is to believe of slots under migration and of the one before it. */
     Order promotion(long minOffset, String history, String harmlessRun) {
         return new Order.Promote(
-                shard.slots(),
-                others(),
-                minOffset,
-                history,
-                harmlessRun,
-                context.leaseOf(shard.id()),
-                marks(),
-                formers());
+                due(), others(), minOffset, history, harmlessRun, context.leaseOf(shard.id()), marks(), formers());
     }
 
     /**
      * Slots that the log has given to this shard, and that their former owner still claims, change their owner afterwards, in the right
-     * order: a claim that is not above that one's would be refused by all who know it, and the candidate would delete the keys. A shard
-     * that has no others must have them to be one.
+     * order: a claim that is not above that one's would be refused by all who know it, and the candidate would delete the keys.
      */
-    private List<SlotMark> marks() {
-        SlotSet claimed = context.state()
+    private SlotSet stillClaimed() {
+        return context.state()
                 .operations()
                 .windows()
                 .filter(window -> window.state() == MoveWindow.State.SWITCHED
@@ -122,9 +114,17 @@ abstract class PromotionRun {
                 .map(window ->
                         window.move().slots().intersect(claimedBy(window.move().from())))
                 .reduce(SlotSet.empty(), SlotSet::union);
-        boolean hasOthers = !claimed.containsAll(shard.slots());
+    }
+
+    /** The slots by which the candidate is known to be promoted: none if all are still to come. */
+    private SlotSet due() {
+        return stillClaimed().containsAll(shard.slots()) ? SlotSet.empty() : shard.slots();
+    }
+
+    private List<SlotMark> marks() {
+        SlotSet claimed = stillClaimed();
         return OpenSlots.marksOf(context.state(), shard.id(), candidate.id()).stream()
-                .filter(mark -> !hasOthers || !mark.slots().intersects(claimed))
+                .filter(mark -> !mark.slots().intersects(claimed))
                 .toList();
     }
 

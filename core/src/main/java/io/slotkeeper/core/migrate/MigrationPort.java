@@ -31,6 +31,9 @@ public interface MigrationPort {
      */
     boolean isContested(Shard shard);
 
+    /** A replica of the map that may come back as a primary with a config epoch above any that is known; empty when there is none. */
+    Optional<Node> unboundedClaimant(Shard shard);
+
     /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
     boolean isUnproven(Shard shard);
 

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
@@ -25,6 +27,9 @@ import java.util.function.Consumer;
 
 /** The migrator's place in the control loop. */
 public final class Migrations implements MigrationPort {
+    /** So long a new leader waits to hear what a silent node claims: the one before may have had no time to pass that. */
+    private static final long UNHEARD_COUNTS_MILLIS = 60_000;
+
     private final LoopContext context;
     private final Leases leases;
     private final NodesAwaited awaited;
@@ -111,6 +116,19 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean isContested(Shard shard) {
         return context.configEpochs().toPass(context.view(shard)).isPresent();
+    }
+
+    /** Of two claims with one epoch, one takes the next as soon as both are back. */
+    @Override
+    public Optional<Node> unboundedClaimant(Shard shard) {
+        ShardView view = context.view(shard);
+        boolean mayHaveFormer = shard.epoch() > 1 && context.ledMillis() < UNHEARD_COUNTS_MILLIS;
+        return view.replicas().stream()
+                .filter(replica -> replica.report().isEmpty()
+                        ? mayHaveFormer
+                        : context.configEpochs().isShared(view, replica))
+                .map(NodeSight::node)
+                .findFirst();
     }
 
     @Override

@@ -98,7 +98,7 @@ abstract class WindowRun {
     }
 
     /**
-     * Slots must not change their owner yet; that is repaired within seconds. A former primary that loses its slots to one which has others
+     * Slots must not change their owner yet; mostly that is repaired within seconds. A former primary that loses its slots to one which has others
      * besides deletes its keys, and they may be all that is left of the shard's.
      */
     final boolean isContested(Shard from, Shard to) {
@@ -106,6 +106,13 @@ abstract class WindowRun {
         if (unproven.isPresent()) {
             retrySoon("primary " + unproven.get().primary().address() + " of shard "
                     + unproven.get().id() + " has just started, and its data is compared with that of the others");
+            return true;
+        }
+        Optional<Node> claimant = port.unboundedClaimant(from);
+        if (claimant.isPresent()) {
+            retrySoon(claimant.get().label()
+                    + " could win the slots back when it returns: start it, or take it out with `slotkeeper remove-replica "
+                    + claimant.get().agent() + "`");
             return true;
         }
         Optional<Shard> contested =

@@ -83,7 +83,9 @@ public final class CommandGuard {
         if (command.order() instanceof Order.Promote) {
             promotions.put(guard.shard(), guard.epoch());
         }
-        boolean givesUp = command.order() instanceof Order.Yield || command.order() instanceof Order.Follow;
+        boolean givesUp = command.order() instanceof Order.Yield
+                || command.order() instanceof Order.Follow
+                || command.order() instanceof SlotOrder.SetSlots;
         return givesUp && promotions.getOrDefault(guard.shard(), -1L) == guard.epoch()
                 ? stale("the node was promoted in epoch " + Rank.text(guard.epoch()) + " of shard " + guard.shard()
                         + " after the command was sent; read the shard's state and decide again")

@@ -130,6 +130,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public Optional<Node> unboundedClaimant(Shard shard) {
+        return Optional.empty();
+    }
+
+    @Override
     public boolean isContested(Shard shard) {
         return false;
     }

@@ -84,6 +84,7 @@ class CommandGuardTest {
 
         assertThat(check(new Order.Yield(), before, 0)).contains(Result.REFUSED_STALE);
         assertThat(check(promote, before, 0)).isEmpty();
+        assertThat(check(new SlotOrder.SetSlots(List.of()), before, 0)).contains(Result.REFUSED_STALE);
         assertThat(check(new Order.Fence(), before, 0)).isEmpty();
         assertThat(check(new Order.Yield(), new Guard(1, "s2", 4, NEVER), 0)).isEmpty();
         assertThat(check(new Order.Yield(), new Guard(1, "s1", 5, NEVER), 0)).isEmpty();

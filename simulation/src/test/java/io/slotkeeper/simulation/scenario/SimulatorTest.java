@@ -8,6 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeds, each of which is a whole run of a cluster with faults. {@code slotkeeper bench simulate} runs a million. */
 class SimulatorTest {
@@ -30,6 +31,13 @@ class SimulatorTest {
     @Test
     void fixedSeedsWithDataFaultsViolateNothing() {
         run(withDataFaults, 0, FIXED);
+    }
+
+    /** Each of them once broke an invariant, and does so without its remedy for as long as its run stays the same. */
+    @ParameterizedTest
+    @ValueSource(longs = {368_601, 519_184, 531_842, 579_592, 683_592, 739_252, 786_191, 792_019, 859_029, 998_919})
+    void rareSeedsViolateNothing(long seed) {
+        assertThat(withDataFaults.run(seed).violation()).isEmpty();
     }
 
     @Test

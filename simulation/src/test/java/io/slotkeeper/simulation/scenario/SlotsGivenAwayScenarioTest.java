@@ -118,6 +118,24 @@ class SlotsGivenAwayScenarioTest {
                 .isTrue();
     }
 
+    /** One of the two takes the highest epoch when they are back, and with it what it once owned. */
+    @Test
+    void noSlotLeavesWhileTwoFormerPrimariesAreDownWithOneEpoch() {
+        StagedCluster cluster = StagedCluster.formed(2, 2);
+        List<FakeAgent> formers = List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2"));
+        formers.get(0).node().configEpoch = formers.get(1).node().configEpoch;
+        cluster.bus().report(formers.get(0));
+        cluster.crashTogether(formers);
+        cluster.run(8000);
+        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+
+        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isFalse();
+        formers.forEach(former -> cluster.start(former, false));
+        assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 30_000))
+                .isTrue();
+        assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
+    }
+
     private static boolean hasSwitched(StagedCluster cluster) {
         return cluster.log().state().operations().windows().anyMatch(w -> w.state() == MoveWindow.State.SWITCHED);
     }
