@@ -76,13 +76,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
         heartbeats = new HeartbeatSender(
-                vertx,
-                lines,
-                node,
-                reporter,
-                options.timing().heartbeat().toMillis(),
-                guard::timing,
-                metrics::heartbeat);
+                vertx, lines, node, reporter, options.timing().heartbeat().toMillis(), guard, metrics::heartbeat);
         outside = new OutsideTeller(vertx, lines, node, options);
         // A server keeps who loads functions waiting while writes are paused: no order may stand behind that.
         declared = new DeclaredKeeper(new SideConnection(vertx, options), options.credentials());

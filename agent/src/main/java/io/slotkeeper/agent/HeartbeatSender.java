@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.bus.Rhythm;
@@ -7,10 +8,8 @@ import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.detect.ReportRhythm;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.vertx.core.Vertx;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Sends reports to all coordinators: in the rhythm, after the probe of that beat was answered or found unanswered, and
@@ -24,14 +23,14 @@ final class HeartbeatSender {
     private final Runnable counted;
     private Optional<NodeState> sent = Optional.empty();
     private final ReportRhythm reports;
-    private final Supplier<LeaseTiming> lease;
+    private final LeaseGuard guard;
     private Optional<Rhythm> rhythm = Optional.empty();
 
     /**
      * Sends nothing yet.
      *
      * @param heartbeatMillis from one report to the next while something changes
-     * @param lease the timing that the agent counts with
+     * @param guard knows the timing that the agent counts with
      * @param counted hears of each report
      */
     HeartbeatSender(
@@ -40,19 +39,19 @@ final class HeartbeatSender {
             NodeWatch node,
             Reporter reporter,
             long heartbeatMillis,
-            Supplier<LeaseTiming> lease,
+            LeaseGuard guard,
             Runnable counted) {
         this.vertx = vertx;
         this.lines = lines;
         this.node = node;
         this.reporter = reporter;
         this.reports = new ReportRhythm(heartbeatMillis);
-        this.lease = lease;
+        this.guard = guard;
         this.counted = counted;
     }
 
     void start() {
-        rhythm = Optional.of(Rhythm.start(vertx, () -> reports.millis(lease.get(), System.nanoTime()), this::beat));
+        rhythm = Optional.of(Rhythm.start(vertx, () -> reports.millis(guard.timing(), System.nanoTime()), this::beat));
     }
 
     void stop() {
@@ -76,7 +75,10 @@ final class HeartbeatSender {
     }
 
     private void beat() {
-        node.tick().onComplete(done -> report());
+        node.tick().onComplete(done -> {
+            report();
+            rhythm.ifPresent(beats -> guard.beaten(beats.lateMillis()));
+        });
     }
 
     private void report() {

@@ -14,6 +14,7 @@ public final class Rhythm {
     private final LongSupplier everyMillis;
     private final Runnable beat;
     private long dueNanos;
+    private long lastDueNanos;
     private long timer = -1;
     private boolean ended;
 
@@ -53,12 +54,18 @@ public final class Rhythm {
         if (ended) {
             return;
         }
+        lastDueNanos = dueNanos;
         long late = System.nanoTime() - dueNanos;
         long everyNanos = everyMillis.getAsLong() * NANOS_PER_MILLI;
         dueNanos += everyNanos * (1 + Math.max(0, late) / everyNanos);
         // First: a beat that fails must not be the last.
         plan();
         beat.run();
+    }
+
+    /** Milliseconds since the last beat was due. */
+    public long lateMillis() {
+        return (System.nanoTime() - lastDueNanos) / NANOS_PER_MILLI;
     }
 
     /** No beat follows. */

@@ -4,9 +4,11 @@ import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.bus.line.Framing;
 import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.EndorseReply;
 import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Endorsements {
     private static final Logger LOG = LoggerFactory.getLogger(Endorsements.class);
-    private static final long SHORTEST_TIMEOUT_MILLIS = 300;
+
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
     private static final int LONGEST = 4096;
 
@@ -65,10 +67,12 @@ final class Endorsements {
 
     private void listens(NetServer listening) {
         server = Optional.of(listening);
-        if (serving.identity().isPresent()) {
-            // The first handshake of a JVM takes longer than a question may.
-            client.connect(listening.actualPort(), serving.host()).onSuccess(NetSocket::close);
-        }
+        // The first question of a JVM takes longer than one may. This one is about no node, so nothing is promised.
+        NodeId nobody = new NodeId("0".repeat(40));
+        ask(
+                        new Endorser(nobody, serving.host(), listening.actualPort()),
+                        new EndorseRequest(0, nobody, nobody, "", LeaseTiming.defaults()))
+                .onFailure(e -> LOG.debug("The agent has not answered its own question: {}", e.getMessage()));
     }
 
     private static void answer(NetSocket socket, byte[] bytes, Function<EndorseRequest, EndorseReply> answers) {
@@ -100,8 +104,8 @@ final class Endorsements {
         if (endorser.port() == 0) {
             return Future.failedFuture("it takes no such questions");
         }
-        // Two questions fit into the time before a lease ends; where leases are long, answers take long, too.
-        long timeout = Math.max(SHORTEST_TIMEOUT_MILLIS, request.timing().askBeforeMillis() * 3 / 4);
+        // A later answer would give no right any more.
+        long timeout = request.timing().leaseMillis();
         return client.connect(endorser.port(), endorser.host()).compose(socket -> {
             Promise<EndorseReply> reply = Promise.promise();
             socket.closeHandler(closed -> reply.tryFail("it closed the connection"));

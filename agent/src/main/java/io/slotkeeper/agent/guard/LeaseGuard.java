@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.process.CpuLimitWatch;
 import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.codec.MalformedEncodingException;
@@ -49,12 +50,14 @@ public final class LeaseGuard implements Guardian {
     private static final long RETRY_MILLIS = 20;
     private static final long LAST_LOOK_MILLIS = 10;
     private static final long NOTE_MILLIS = 1000;
+    private static final long HELD_UP_MILLIS = 20;
 
     private final Vertx vertx;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Predicate<String> isOlder;
     private final Endorsements endorsements;
+    private final CpuLimitWatch cpuLimit;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
     private final Promises promises = new Promises(System.nanoTime());
     private Optional<Lines.Registration> leases = Optional.empty();
@@ -83,6 +86,7 @@ public final class LeaseGuard implements Guardian {
         this.settings = settings;
         this.isOlder = isOlder;
         this.endorsements = new Endorsements(vertx, serving);
+        this.cpuLimit = new CpuLimitWatch(vertx, this::tell);
     }
 
     /** Takes leases for an agent process, and questions of other agents at a port. */
@@ -119,6 +123,11 @@ public final class LeaseGuard implements Guardian {
     /** The durations that the agent counts with. */
     public LeaseTiming timing() {
         return keeper.timing();
+    }
+
+    /** A heartbeat has gone out, so many milliseconds after it was due. */
+    public void beaten(long lateMillis) {
+        cpuLimit.look(lateMillis >= HELD_UP_MILLIS);
     }
 
     /** The node's state may have changed. */
@@ -257,7 +266,8 @@ public final class LeaseGuard implements Guardian {
                 keeper.leaseMillis(),
                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
-                obeyed));
+                obeyed,
+                cpuLimit.millis()));
     }
 
     private void wakeAt(long nanos) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param binary redis-server
  * @param shards 1 or more
  * @param replicas per shard, 1 or more
- * @param precedence whether coordinators go before other processes; not where they are compared with others
+ * @param precedence whether coordinators and agents go before other processes; not where they are compared with others
  */
 public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean precedence) {
     /** Nobody goes before others: rivals do not either. */
@@ -18,12 +18,12 @@ public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean p
         this(binary, shards, replicas, false);
     }
 
-    /** Coordinators go before other processes, as the launcher has it. */
+    /** Coordinators and agents go before other processes, as the launcher has it. */
     public BenchSetup withPrecedence() {
         return new BenchSetup(binary, shards, replicas, true);
     }
 
-    /** What comes before the command of a coordinator. */
+    /** What comes before the command of a coordinator or an agent. */
     List<String> enter() {
         return precedence ? LauncherOptions.PRECEDENCE : List.of();
     }

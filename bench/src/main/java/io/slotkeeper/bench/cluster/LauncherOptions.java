@@ -7,6 +7,7 @@ final class LauncherOptions {
     static final List<String> AGENT = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=64m",
             "-Xms8m",
@@ -16,6 +17,7 @@ final class LauncherOptions {
     static final List<String> COORDINATOR = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xmn16m",
@@ -23,13 +25,14 @@ final class LauncherOptions {
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xmn32m",
             "-Xmx1g");
 
     /**
-     * What runs a program with the precedence that the launcher takes for coordinators and quickstart. Each has a session of its own here.
+     * What runs a program with the precedence that the launcher takes for servers. Each has a session of its own here.
      * Without the right to do so the program runs as it is.
      */
     static final List<String> PRECEDENCE = List.of(

@@ -18,10 +18,12 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     private final List<ChildJvm> jvms = new ArrayList<>();
 
     private final int nodes;
+    private final List<String> enter;
 
     private ProcessesContender(BenchPorts ports, BenchSetup layout) {
         super(ports, layout);
         this.nodes = layout.nodes();
+        this.enter = layout.enter();
     }
 
     /** Starts one and waits until it is healthy. */
@@ -94,17 +96,14 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
 
     private synchronized void startControlPlane(BenchPorts ports, BenchSetup layout) {
         jvms.add(ChildJvm.start(
-                layout.enter(),
-                "coordinator",
-                directory.path(),
-                LauncherOptions.COORDINATOR,
-                coordinator(ports, layout)));
+                enter, "coordinator", directory.path(), LauncherOptions.COORDINATOR, coordinator(ports, layout)));
         startAgents(ports, 0, layout.nodes());
     }
 
     private synchronized void startAgents(BenchPorts ports, int from, int to) {
         for (int i = from; i < to; i++) {
-            jvms.add(ChildJvm.start("agent-a" + (i + 1), directory.path(), LauncherOptions.AGENT, agent(ports, i)));
+            jvms.add(ChildJvm.start(
+                    enter, "agent-a" + (i + 1), directory.path(), LauncherOptions.AGENT, agent(ports, i)));
         }
     }
 

@@ -104,7 +104,7 @@ final class PlayedAgent {
                 lease.map(LeaseGrant::timing).orElseGet(LeaseTiming::defaults).leaseMillis();
         lines.send(
                 AddressNames.NOTES,
-                new AgentNote(name, identity.instance(), leaseMillis, "", KillReason.NONE, 0).encode());
+                new AgentNote(name, identity.instance(), leaseMillis, "", KillReason.NONE, 0, 0).encode());
         lines.send(AddressNames.OUTSIDE, new OutsideReport(name, Optional.empty()).encode());
         Lineage lineage = Lineage.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
         lines.send(

@@ -56,6 +56,7 @@ public final class Rehearsal {
             rehearsal.failover();
             rehearsal.switchover(round);
         }
+        rehearsal.limitProcessor();
         return Math.toIntExact(rehearsal.state.map().shard("s1").orElseThrow().epoch() - 1);
     }
 
@@ -80,6 +81,12 @@ public final class Rehearsal {
                 round,
                 new PromotionRequest(
                         ElectionKind.SWITCHOVER, "s1", Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS)));
+    }
+
+    /** Leases get longer when there is least time for a first run of anything. */
+    private void limitProcessor() {
+        reportBoth();
+        step(new ControlEvent.NoteReceived(cluster.limited()));
     }
 
     private void reportBoth() {

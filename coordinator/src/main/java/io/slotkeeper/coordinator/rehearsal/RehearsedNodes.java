@@ -5,11 +5,13 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -67,6 +69,12 @@ final class RehearsedNodes {
                 NodeProblem.NONE,
                 Guarding.NONE,
                 Optional.of(view(index)));
+    }
+
+    /** What the primary's agent notes under the lowest processor limit. */
+    AgentNote limited() {
+        AgentIdentity agent = identity(primary);
+        return new AgentNote(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1);
     }
 
     /** Does what the order says, as far as others would notice. */

@@ -62,6 +62,7 @@ public final class ControlLoop {
             onReport(received.report());
         } else if (event instanceof ControlEvent.NoteReceived received) {
             context.news().told(received.note(), context.now());
+            leadership.ifPresent(leader -> leader.heard(received.note()));
         } else if (event instanceof ControlEvent.ReplyReceived received) {
             context.detector().heard(received.reply().report(), context.now());
             context.commandEnded(received.reply().commandId(), CommandOutcome.of(received.reply()));

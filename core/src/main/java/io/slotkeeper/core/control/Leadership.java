@@ -24,10 +24,12 @@ import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
 import io.slotkeeper.core.migrate.PlanWeighing;
+import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.Differences;
 import io.slotkeeper.core.overview.OperationWatch;
 import io.slotkeeper.core.overview.Overviews;
+import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OutsideReport;
@@ -173,6 +175,10 @@ final class Leadership {
         leases.tick();
     }
 
+    void heard(AgentNote note) {
+        leases.heard(note);
+    }
+
     /** An agent said where clients outside reach its node. */
     void heard(OutsideReport report) {
         registration.heard(report);
@@ -225,7 +231,8 @@ final class Leadership {
         reconciler.attendTo(shard);
         watchedRepairs.attendTo(shard);
         formation.attendTo(shard);
-        if (context.state().operations().undecided().contains(shard.id())) {
+        Operations known = context.state().operations();
+        if (known.hasLive() && known.undecided().contains(shard.id())) {
             // An election may be waiting for the end of a move.
             migrations.attend();
         }

@@ -3,8 +3,10 @@ package io.slotkeeper.core.lease;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Endorser;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -15,16 +17,28 @@ import java.util.Set;
  */
 final class Endorsements {
     private List<Endorser> endorsers = List.of();
-    private final Set<NodeId> missing = new HashSet<>();
+    private List<NodeId> replicas = List.of();
+    /** Questions whose answers would still give a right, by their round: where processors are scarce, answers come after the next question. */
+    private final Map<Long, Question> open = new HashMap<>();
+
     private long round;
     private boolean asked;
     private long askedNanos;
-    /** What the endorsements that are on their way were asked for. */
-    private LeaseTiming askedTiming;
+
+    /** Who has yet to promise, and how long the right to serve lasts when all have. */
+    private record Question(Set<NodeId> missing, long untilNanos) {}
 
     /** The shard's replicas, as a leader knows them; empty when nobody is to be asked. */
     void replicas(List<Endorser> known) {
-        endorsers = known.stream().map(this::reachable).toList();
+        if (!known.equals(endorsers)) {
+            endorsers = known.stream().map(this::reachable).toList();
+            List<NodeId> nodes = endorsers.stream().map(Endorser::node).toList();
+            if (!replicas.containsAll(nodes)) {
+                // One that has joined was not asked.
+                open.clear();
+            }
+            replicas = nodes;
+        }
     }
 
     /** A leader that has just begun may not have heard a replica's agent yet; where it was before is worth a try. */
@@ -39,13 +53,13 @@ final class Endorsements {
 
     /** The replicas whose agents are asked. */
     List<NodeId> replicas() {
-        return endorsers.stream().map(Endorser::node).toList();
+        return replicas;
     }
 
     /** What was promised to a process is nothing to the next one. */
     void forget() {
         asked = false;
-        missing.clear();
+        open.clear();
     }
 
     /** Asks all of them, unless there are none or they have just been asked. */
@@ -57,9 +71,8 @@ final class Endorsements {
         round++;
         asked = true;
         askedNanos = now;
-        askedTiming = timing;
-        missing.clear();
-        endorsers.forEach(e -> missing.add(e.node()));
+        open.values().removeIf(question -> now - question.untilNanos >= 0);
+        open.put(round, new Question(new HashSet<>(replicas), now + timing.leaseNanos()));
         return Optional.of(new LeaseEffect.Ask(round, endorsers, node, runId, timing));
     }
 
@@ -70,10 +83,11 @@ final class Endorsements {
 
     /** One of them has answered. Returns how long the right to serve lasts if all have promised. */
     OptionalLong answered(LeaseEvent.Answered answer) {
-        if (!asked || answer.round() != round || !answer.promised()) {
+        Question question = open.get(answer.round());
+        if (question == null || !answer.promised()) {
             return OptionalLong.empty();
         }
-        missing.remove(answer.by());
-        return missing.isEmpty() ? OptionalLong.of(askedNanos + askedTiming.leaseNanos()) : OptionalLong.empty();
+        question.missing.remove(answer.by());
+        return question.missing.isEmpty() ? OptionalLong.of(question.untilNanos) : OptionalLong.empty();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How long the leases of each shard are. Where they are often renewed late, they get longer, and the leader waits longer for a host that is
+ * How long the leases of each shard are. Where they are renewed late, or the agent has a low processor limit, they get longer, and the leader waits longer for a host that is
  * silent.
  *
  * <pre>
@@ -25,6 +25,9 @@ import java.util.Optional;
  * restarted, for a promise that it has forgotten. An agent of the first release says nothing, and its leases stay as they are.
  */
 final class LeaseLengths {
+    /** Processor time that an agent must get within one lease: a full collection of its heap, and what is compiled meanwhile. */
+    private static final long CPU_MILLIS_PER_LEASE = 200;
+
     private final LoopContext context;
     private final Map<String, Renewals> renewals = new HashMap<>();
     private final Map<String, Long> longUntilNanos = new HashMap<>();
@@ -53,11 +56,22 @@ final class LeaseLengths {
     /** The lease for a heartbeat that is about to be acknowledged; the same when that is done once more, since nothing new was heard. */
     LeaseTiming of(Shard shard, AgentSession session) {
         Given last = given.get(shard.id());
-        if (last == null || !last.session.equals(session)) {
+        if (last == null || !last.session.equals(session) || isTooShort(shard)) {
             last = new Given(session, next(shard, session));
             given.put(shard.id(), last);
         }
         return last.length;
+    }
+
+    /** Whether the last lease is shorter than the processor limit of the primary's agent calls for: the next heartbeat may come too late. */
+    boolean isTooShort(Shard shard) {
+        Given last = given.get(shard.id());
+        return last != null
+                && last.length.leaseMillis()
+                        < context.options()
+                                .leases()
+                                .atLeast(neededMillis(shard))
+                                .leaseMillis();
     }
 
     private LeaseTiming next(Shard shard, AgentSession session) {
@@ -72,7 +86,12 @@ final class LeaseLengths {
             mayBeLong(shard.id());
         }
         if (wanted.leaseMillis() > allowed.leaseMillis() && said.isPresent()) {
-            change(shard, wanted, "LEASE_LONGER", "were renewed late");
+            boolean limited = neededMillis(shard) >= wanted.leaseMillis();
+            change(
+                    shard,
+                    wanted,
+                    "LEASE_LONGER",
+                    limited ? "go to an agent with a low processor limit" : "were renewed late");
         } else if (wanted.leaseMillis() < logged.leaseMillis()
                 && context.now().nanos() - longUntilNanos.get(shard.id()) >= 0) {
             shortening.put(shard.id(), wanted.leaseMillis());
@@ -86,7 +105,21 @@ final class LeaseLengths {
         Renewals course = renewals.computeIfAbsent(
                 shard.id(), id -> new Renewals(usual.leaseMillis(), present.leaseMillis(), context.now()));
         course.renewed(session, context.lagMillis(), context.now());
-        return usual.atLeast(course.wantedMillis());
+        return usual.atLeast(Math.max(course.wantedMillis(), neededMillis(shard)));
+    }
+
+    /** What the processor limit of the primary's agent calls for, before any renewal is late. */
+    private long neededMillis(Shard shard) {
+        return context.news()
+                .noteOf(shard.primary(), context.now())
+                .map(this::neededMillis)
+                .orElse(0L);
+    }
+
+    long neededMillis(AgentNote note) {
+        long limit = note.cpuLimitMillis();
+        long longest = Renewals.MOST * context.options().leases().leaseMillis();
+        return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);
     }
 
     private LeaseTiming allowed(String shard) {

@@ -12,6 +12,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Endorser;
 import io.slotkeeper.core.protocol.Guarding;
@@ -80,11 +81,27 @@ public final class Leases {
         for (Shard shard : context.state().map().shards()) {
             AgentSession session = byAgent.get(shard.primary().agent());
             if (session != null
-                    && !grants.isAcknowledged(session)
+                    && (!grants.isAcknowledged(session) || lengths.isTooShort(shard))
                     && mayGrant(shard, session)
                     && !hasLostItsData(shard, session)) {
                 grant(shard, session);
             }
+        }
+    }
+
+    /** An agent has said what its processor limit is. */
+    public void heard(AgentNote note) {
+        if (note.leaseMillis() < lengths.neededMillis(note)) {
+            context.state()
+                    .nodeOfAgent(note.agent())
+                    .flatMap(node -> context.state().map().shardOf(node.id()))
+                    .ifPresent(this::renewIfTooShort);
+        }
+    }
+
+    private void renewIfTooShort(Shard shard) {
+        if (lengths.isTooShort(shard)) {
+            tick();
         }
     }
 
@@ -176,6 +193,7 @@ public final class Leases {
     public void applied(SlotMapRecord record) {
         if (record instanceof LeaseChanged changed) {
             lengths.applied(changed);
+            context.state().map().shard(changed.shard()).ifPresent(this::renewIfTooShort);
         }
         if (record instanceof PrimaryActivated activated) {
             context.state()

@@ -15,9 +15,16 @@ import java.util.Objects;
  * @param killedRun the process of its node that it kills by itself; empty when it kills none
  * @param reason why; {@link KillReason#NONE} when it kills none
  * @param obeyed the highest {@link Rank} of a term that it has had orders or leases of
+ * @param cpuLimitMillis thousandths of a core that it is held to; 0 without a limit
  */
 public record AgentNote(
-        String agent, String instance, long leaseMillis, String killedRun, KillReason reason, long obeyed) {
+        String agent,
+        String instance,
+        long leaseMillis,
+        String killedRun,
+        KillReason reason,
+        long obeyed,
+        long cpuLimitMillis) {
     private static final int FORMAT = 1;
 
     public AgentNote {
@@ -36,6 +43,7 @@ public record AgentNote(
                 .putText(killedRun)
                 .putText(reason.name())
                 .putLong(obeyed)
+                .putLong(cpuLimitMillis)
                 .toByteArray();
     }
 
@@ -52,6 +60,7 @@ public record AgentNote(
                 in.getLong(),
                 in.getText(),
                 KillReason.of(in.getText()),
+                in.hasMore() ? in.getLong() : 0,
                 in.hasMore() ? in.getLong() : 0);
     }
 }

@@ -82,10 +82,22 @@ class LeaseKeeperTest extends KeptNode {
         LeaseEffect.Ask first = ask(tick(600));
         answer(first.round(), R2, true, 610);
         LeaseEffect.Ask second = ask(tick(800));
-        answer(first.round(), R3, true, 810);
         answer(second.round(), R3, true, 820);
 
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+    }
+
+    @Test
+    void answersThatComeAfterTheNextQuestionCountFromTheirOwn() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        LeaseEffect.Ask first = ask(tick(600));
+        ask(tick(800));
+        answer(first.round(), R2, true, 900);
+        answer(first.round(), R3, true, 910);
+
+        assertThat(tick(1599)).noneMatch(LeaseEffect.Fence.class::isInstance);
+        assertThat(tick(1600)).contains(new LeaseEffect.Fence());
     }
 
     @Test

@@ -160,7 +160,8 @@ final class FakeGuard {
                                 keeper.leaseMillis(),
                                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
-                                agent.obeyed()));
+                                agent.obeyed(),
+                                agent.process().cpuLimitMillis()));
     }
 
     private void wakeAt(long nanos) {

@@ -13,6 +13,7 @@ public final class FakeProcess {
     private double clockRate = ONE;
     private long pausedUntilNanos = Long.MIN_VALUE;
     private boolean up = true;
+    private long cpuLimitMillis;
     private int life = 1;
 
     /**
@@ -99,5 +100,14 @@ public final class FakeProcess {
                 action.run();
             }
         });
+    }
+
+    /** It learns of a processor limit, in thousandths of a core; 0 for none. It is run as before. */
+    public void limitCpu(long millis) {
+        cpuLimitMillis = millis;
+    }
+
+    public long cpuLimitMillis() {
+        return cpuLimitMillis;
     }
 }

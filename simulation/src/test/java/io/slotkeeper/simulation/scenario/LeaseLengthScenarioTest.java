@@ -7,6 +7,8 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leases that are renewed late get longer, and whoever leads waits for them. */
 class LeaseLengthScenarioTest {
@@ -57,6 +59,19 @@ class LeaseLengthScenarioTest {
         cluster.readableLevel(1);
         delayRenewals();
         assertThat(codes()).contains("LEASE_LONGER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 0", "200, 0", "100, 2000", "50, 4000", "1, 8000"})
+    void aProcessorLimitKeepsTheLeaseLongForAsLongAsItLasts(long limitMillis, long expected) {
+        primary.process().limitCpu(limitMillis);
+        cluster.run(1500);
+        assertThat(leaseMillis()).isEqualTo(expected);
+        cluster.run(150_000);
+        assertThat(leaseMillis()).isEqualTo(expected);
+        primary.process().limitCpu(0);
+        cluster.run(15_000);
+        assertThat(leaseMillis()).isZero();
     }
 
     private void delayRenewals() {

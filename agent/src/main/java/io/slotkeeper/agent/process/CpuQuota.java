@@ -1,0 +1,61 @@
+package io.slotkeeper.agent.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/**
+ * The processor limit of this process, by control groups of either version (cgroups(7)): the lowest of its own group and those above it. In
+ * a container only the last of them may be there, as the root. The JDK's own figure is rounded up to whole cores.
+ *
+ * @param root of the file system
+ */
+record CpuQuota(Path root) {
+    private static final long MILLIS_PER_CORE = 1000;
+    private static final Pattern QUOTA_AND_PERIOD = Pattern.compile("([0-9]{1,15}) ([1-9][0-9]{0,14})");
+
+    /** Thousandths of a core; 0 without a limit, and where nobody can tell. Blocks. */
+    long millis() {
+        LongStream.Builder limits = LongStream.builder();
+        for (String line : read(root.resolve("proc/self/cgroup")).lines().toList()) {
+            String[] fields = line.split(":", 3);
+            if (fields.length == 3
+                    && (fields[1].isEmpty() || List.of(fields[1].split(",", -1)).contains("cpu"))) {
+                boolean unified = fields[1].isEmpty();
+                Path top = root.resolve(unified ? "sys/fs/cgroup" : "sys/fs/cgroup/cpu");
+                for (Path group = Path.of(top + fields[2]).normalize();
+                        group.startsWith(top);
+                        group = group.getParent()) {
+                    limits.add(millis(group, unified));
+                }
+            }
+        }
+        return limits.build().filter(limit -> limit > 0).min().orElse(0);
+    }
+
+    private static long millis(Path group, boolean unified) {
+        String limit = unified
+                ? read(group.resolve("cpu.max"))
+                : read(group.resolve("cpu.cfs_quota_us")) + " " + read(group.resolve("cpu.cfs_period_us"));
+        Matcher figures = QUOTA_AND_PERIOD.matcher(limit);
+        return figures.matches()
+                ? Math.max(1, MILLIS_PER_CORE * Long.parseLong(figures.group(1)) / Long.parseLong(figures.group(2)))
+                : 0;
+    }
+
+    /** Empty for a file that is not there: groups come and go, and not every one has this controller. */
+    private static String read(Path file) {
+        try {
+            return Files.exists(file)
+                    ? Files.readString(file, StandardCharsets.ISO_8859_1).strip()
+                    : "";
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+}
