@@ -1,6 +1,8 @@
 package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.ProcessesContender;
+import io.slotkeeper.bench.soak.CpuLimits;
 import io.slotkeeper.bench.soak.SoakBench;
 import io.slotkeeper.bench.soak.Strain;
 import io.slotkeeper.cli.config.DurationConverter;
@@ -49,7 +51,7 @@ final class SoakCommand implements Callable<Integer> {
             names = "--cpu-limit",
             paramLabel = "SHARE",
             description =
-                    "Share of a core that the coordinator and each agent get from the moment all is ready, 0.01 to 1, as the"
+                    "Share of a core that the coordinator and each agent get from their start on, 0.01 to 1, as the"
                             + " processor limits of containers give it. With --mode processes; needs Linux, root and control groups.")
     Double cpuLimit;
 
@@ -72,8 +74,12 @@ final class SoakCommand implements Callable<Integer> {
             BenchSetup layout = options.layout().withPrecedence();
             int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
             OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
-            return new SoakBench(options.load(), new Strain(time, busy, limit), progress)
-                    .run(session, () -> options.startSlotkeeper(layout));
+            SoakBench soak = new SoakBench(options.load(), new Strain(time, busy, limit), progress);
+            return cpuLimit == null
+                    ? soak.run(session, () -> options.startSlotkeeper(layout))
+                    : session.with(
+                            () -> new CpuLimits(cpuLimit),
+                            limits -> soak.run(session, () -> ProcessesContender.startLimited(layout, limits::hold)));
         });
     }
 }

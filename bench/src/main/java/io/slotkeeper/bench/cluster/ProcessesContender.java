@@ -6,12 +6,14 @@ import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.HostAndPort;
 
 /** As in production: one JVM for the coordinator, one for each agent. */
 public final class ProcessesContender extends SlotkeeperContender implements OwnServers {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LIMITED_TIMEOUT = Duration.ofMinutes(20);
 
     private final BenchDirectory directory = BenchDirectory.create();
     private final List<RedisServer> servers = new ArrayList<>();
@@ -38,13 +40,23 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
      * @param change applied to the options of every node
      */
     public static ProcessesContender start(BenchSetup layout, int spares, UnaryOperator<RedisServerOptions> change) {
+        return start(layout, spares, change, pid -> {}, HEAL_TIMEOUT);
+    }
+
+    private static ProcessesContender start(
+            BenchSetup layout,
+            int spares,
+            UnaryOperator<RedisServerOptions> change,
+            LongConsumer started,
+            Duration patience) {
         int count = layout.nodes() + spares;
         BenchPorts ports = BenchPorts.find(count);
         ProcessesContender contender = new ProcessesContender(ports, layout);
         try {
             contender.startNodes(ports, layout.binary(), count, change);
             contender.startControlPlane(ports, layout);
-            contender.awaitHealthy();
+            contender.jvms.forEach(jvm -> started.accept(jvm.pid()));
+            contender.awaitHealthy(patience);
             // Not before: the cluster is formed of the nodes that come first.
             contender.startAgents(ports, layout.nodes(), count);
             return contender;
@@ -52,6 +64,15 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
             contender.close();
             throw e;
         }
+    }
+
+    /**
+     * Starts one whose JVMs have a processor limit, and waits until it is healthy: minutes.
+     *
+     * @param limit gets the process id of each as soon as they run
+     */
+    public static ProcessesContender startLimited(BenchSetup layout, LongConsumer limit) {
+        return start(layout, 0, UnaryOperator.identity(), limit, LIMITED_TIMEOUT);
     }
 
     /** Where the nodes are that are in no shard at first. */

@@ -16,7 +16,7 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
     /** Everything listens here. */
     static final String HOST = "127.0.0.1";
 
-    private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration HEAL_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(20);
 
     private final CoordinatorClient client;
@@ -67,7 +67,11 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
      */
     @Override
     public final void awaitHealthy() {
-        Polls.until(() -> health.missing().or(this::missingAtCoordinators), name(), HEAL_TIMEOUT);
+        awaitHealthy(HEAL_TIMEOUT);
+    }
+
+    final void awaitHealthy(Duration patience) {
+        Polls.until(() -> health.missing().or(this::missingAtCoordinators), name(), patience);
     }
 
     private Optional<String> missingAtCoordinators() {

@@ -1,6 +1,7 @@
 package io.slotkeeper.bench.soak;
 
 import io.slotkeeper.bench.cluster.BenchFailure;
+import io.slotkeeper.bench.cluster.Disposable;
 import io.slotkeeper.bench.cluster.Polls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,13 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Holds processes to a share of a core each, as the processor limits of containers do: by a control group for each, of either version.
  * Closing lifts the limits; thread-safe.
  */
-final class CpuLimits implements AutoCloseable {
+public final class CpuLimits implements Disposable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final long PERIOD_MICROS = 100_000;
     private static final long LEAST_MICROS = 1000;
@@ -23,22 +23,22 @@ final class CpuLimits implements AutoCloseable {
 
     private final List<Path> groups = new ArrayList<>();
 
-    private CpuLimits() {}
+    private final long quotaMicros;
+
+    /** Nobody is held yet. */
+    public CpuLimits(double share) {
+        this.quotaMicros = Math.max(LEAST_MICROS, Math.round(share * PERIOD_MICROS));
+    }
 
     /**
-     * Limits each of them from now on.
+     * Limits a process from now on.
      *
      * @throws BenchFailure if the system does not let this user do so
      */
-    static CpuLimits of(double share, List<Long> pids) {
-        CpuLimits limits = new CpuLimits();
+    public void hold(long pid) {
         try {
-            for (long pid : pids) {
-                limits.hold(pid, Math.max(LEAST_MICROS, Math.round(share * PERIOD_MICROS)));
-            }
-            return limits;
+            enter(pid);
         } catch (IOException e) {
-            limits.close();
             throw new BenchFailure(
                     "No processor limits can be set: " + e
                             + ". --cpu-limit needs Linux, root, and control groups that may be written to.",
@@ -46,14 +46,7 @@ final class CpuLimits implements AutoCloseable {
         }
     }
 
-    /** What is limited, for people; empty when nothing is. */
-    synchronized Optional<String> text() {
-        return groups.isEmpty()
-                ? Optional.empty()
-                : Optional.of(groups.size() + " processes have a processor limit now");
-    }
-
-    private synchronized void hold(long pid, long quotaMicros) throws IOException {
+    private synchronized void enter(long pid) throws IOException {
         boolean first = Files.isDirectory(ROOT.resolve("cpu"));
         Path group = (first ? ROOT.resolve("cpu") : ROOT).resolve("slotkeeper-bench-" + pid);
         Files.createDirectory(group);

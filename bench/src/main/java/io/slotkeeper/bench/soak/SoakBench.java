@@ -5,7 +5,6 @@ import io.slotkeeper.bench.BenchSession;
 import io.slotkeeper.bench.LoadShape;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.Polls;
-import io.slotkeeper.bench.cluster.ProcessesContender;
 import io.slotkeeper.bench.cluster.SlotkeeperContender;
 import io.slotkeeper.bench.failover.StreamWatch;
 import io.slotkeeper.cli.client.CoordinatorClient;
@@ -68,9 +67,7 @@ public final class SoakBench {
                 WriteLoad writers = load.start(cluster.addresses())) {
             writers.awaitMore(WRITES_BEFORE, WRITES_LIMIT);
             long begin = System.nanoTime();
-            try (Burners busy = Burners.start(strain.burners());
-                    CpuLimits limits = limits(cluster)) {
-                limits.text().ifPresent(progress);
+            try (Burners busy = Burners.start(strain.burners())) {
                 stay(cluster, writers, busy, begin);
             }
             long end = System.nanoTime();
@@ -91,16 +88,6 @@ public final class SoakBench {
         } catch (AssertionError e) {
             throw new BenchFailure(e.getMessage() + " " + cluster.said(), e);
         }
-    }
-
-    private CpuLimits limits(SlotkeeperContender cluster) {
-        if (strain.cpuLimit().isEmpty()) {
-            return CpuLimits.of(1, List.of());
-        }
-        ProcessesContender processes = (ProcessesContender) cluster;
-        List<Long> pids = new ArrayList<>(processes.agents());
-        pids.add(processes.coordinator());
-        return CpuLimits.of(strain.cpuLimit().getAsDouble(), pids);
     }
 
     private static Map<HostAndPort, String> processes(SlotkeeperContender cluster) {
