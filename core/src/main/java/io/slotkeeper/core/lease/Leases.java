@@ -149,6 +149,12 @@ public final class Leases {
             return;
         }
         LeaseTiming length = lengths.of(shard, session);
+        if (!session.report().guarding().guards()
+                && lengths.isTooShort(shard)
+                && context.isProposing(ProposalSubject.lease(shard.id()))) {
+            // A first lease that is too short would end in a fence; the longer one is about to be in the log.
+            return;
+        }
         grants.granted(session, length);
         context.emit(new Effect.Grant(
                 session.report().identity().leaseAddress(),

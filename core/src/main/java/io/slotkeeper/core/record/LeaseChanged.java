@@ -21,7 +21,7 @@ public record LeaseChanged(String shard, long epoch, long leaseMillis, String co
 
     @Override
     public String subject() {
-        return "lease " + shard;
+        return ProposalSubject.lease(shard);
     }
 
     @Override

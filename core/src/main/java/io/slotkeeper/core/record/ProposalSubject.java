@@ -13,4 +13,9 @@ public final class ProposalSubject {
     public static String shard(String id) {
         return "shard " + id;
     }
+
+    /** How long the leases of a shard are. */
+    public static String lease(String shard) {
+        return "lease " + shard;
+    }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -72,6 +73,20 @@ class LeaseLengthScenarioTest {
         primary.process().limitCpu(0);
         cluster.run(15_000);
         assertThat(leaseMillis()).isZero();
+    }
+
+    @Test
+    void anAgentWithALimitFromItsStartNeverGetsAShortLease() {
+        StagedCluster young = StagedCluster.gathered(1, 1);
+        young.agents().forEach(agent -> agent.process().limitCpu(50));
+        young.loseLeader();
+        young.run(1500);
+        young.changeLeader();
+        young.run(3000);
+
+        assertThat(young.effects(Effect.Grant.class)
+                        .map(sent -> sent.grant().timing().leaseMillis()))
+                .containsOnly(4000L);
     }
 
     private void delayRenewals() {
