@@ -258,6 +258,9 @@ public final class FakeAgent {
             boolean judge = !waited || !cluster.has(Flaw.DEADLINE_NOT_RECHECKED);
             Optional<Result> refusal = judge ? admits(command) : Optional.empty();
             result = refusal.orElseGet(() -> obey(command));
+            if (result == Result.DONE) {
+                cluster.invariants().movedKeys().done(command.order());
+            }
         }
         Result told = reaction.forced().orElse(result);
         long offset = told == Result.DONE ? offset(command.order()) : -1;

@@ -30,6 +30,11 @@ public enum Flaw {
     DATA_NOT_TOLD,
     /** An agent promotes a process that has started since another one was chosen. */
     RESTART_NOT_NOTICED,
+    /** A replica of a move's target is taken to have the keys: nobody waits for it, nor sends them again when it is promoted. */
+    MOVED_KEYS_ASSUMED,
+    /** Scripts write to a fenced server, as before Redis 6.2.7. */
+    FENCE_LEAKS,
+
     /** Clocks run at rates that differ by more than the product assumes. */
     CLOCKS_DRIFT
 }

@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Rank;
+import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -35,10 +36,16 @@ public final class Invariants {
     private final Map<String, Long> epochs = new HashMap<>();
     private final Map<Long, SlotMap> published = new HashMap<>();
     private final List<FakeNode> writers = new ArrayList<>();
+    private final MovedKeys movedKeys;
     private SlotMap current;
 
     Invariants(FakeCluster cluster) {
         this.cluster = cluster;
+        this.movedKeys = new MovedKeys(cluster);
+    }
+
+    MovedKeys movedKeys() {
+        return movedKeys;
     }
 
     void check() {
@@ -114,6 +121,9 @@ public final class Invariants {
         require(Rank.count(guard.term()) <= term, () -> "nobody was elected for the term of " + sent);
         // What a deposed leader sends that does not know is for the agent to refuse.
         boolean now = Rank.count(guard.term()) == term;
+        if (now && sent.command().order() instanceof SlotOrder.PurgeSlots purge) {
+            movedKeys.checkPurge(guard.shard(), purge);
+        }
         if (now && sent.command().order() instanceof Order.Promote) {
             Election election = cluster.consensus().state().elections().get(guard.shard());
             require(

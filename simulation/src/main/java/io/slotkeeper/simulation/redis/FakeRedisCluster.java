@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * What Redis nodes do among themselves, as measured on real ones: gossip needs 10 ms after a takeover and 25 ms
@@ -42,6 +43,7 @@ public final class FakeRedisCluster {
     private final ViewDigests digests = new ViewDigests();
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
+    private boolean fencesLeak;
     private boolean startsMayLose;
     private Release release = Release.REDIS_7_0;
     private boolean forgetsFormer = true;
@@ -101,6 +103,11 @@ public final class FakeRedisCluster {
         holdsSync = false;
     }
 
+    /** A mistake: fenced nodes take writes. */
+    public void leakFences() {
+        fencesLeak = true;
+    }
+
     /** What kind of servers they are. */
     public void release(Release other) {
         release = other;
@@ -125,7 +132,7 @@ public final class FakeRedisCluster {
                 && !node.hung
                 && node.role == NodeRole.PRIMARY
                 && !node.slots.isEmpty()
-                && !node.fenced
+                && (!node.fenced || fencesLeak)
                 && !node.diskFull
                 && (node.required == 0 || inTime(node) >= node.required)
                 && !node.isPaused(time.nanos())
@@ -239,6 +246,16 @@ public final class FakeRedisCluster {
     /** Whether replicas receive what is written to the node. */
     boolean isFollowed(FakeNode node) {
         return all.stream().anyMatch(n -> n.up && FakeReplication.isLinked(n, node));
+    }
+
+    /** The replicas that a write to the node would reach now. */
+    public Stream<FakeNode> fedBy(FakeNode node) {
+        return all.stream()
+                .filter(n -> n.up && node.up && FakeReplication.isLinked(n, node) && connected.test(n, node));
+    }
+
+    public long lagMicros() {
+        return replication.lagMicros();
     }
 
     public void holdSync(FakeNode replica) {

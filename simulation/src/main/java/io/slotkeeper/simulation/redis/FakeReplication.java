@@ -59,6 +59,10 @@ final class FakeReplication {
         lagMicros = micros;
     }
 
+    long lagMicros() {
+        return lagMicros;
+    }
+
     /** A process reads its files. */
     void load(FakeNode node) {
         DataFile file = node.disk.read(node);

@@ -59,6 +59,9 @@ public final class Storm {
         if (flaws.contains(Flaw.SYNC_NOT_HELD)) {
             cluster.redis().feedAtOnce();
         }
+        if (flaws.contains(Flaw.FENCE_LEAKS)) {
+            cluster.redis().leakFences();
+        }
         if (flaws.contains(Flaw.EPOCHS_COLLIDE)) {
             cluster.redis().rememberFormer();
         }

@@ -74,9 +74,12 @@ class SimulatorTest {
         "UNCOMMITTED_OBEYED, 0",
         "DISK_FORGETS, 0",
         "DATA_NOT_TOLD, 5800",
+        "MOVED_KEYS_ASSUMED, 190",
+        "FENCE_LEAKS, 0",
     })
     void everyMistakeIsFound(Flaw flaw, long from) {
-        Simulator flawed = new Simulator(EnumSet.of(flaw), flaw == Flaw.DATA_NOT_TOLD);
+        Simulator flawed =
+                new Simulator(EnumSet.of(flaw), flaw == Flaw.DATA_NOT_TOLD || flaw == Flaw.MOVED_KEYS_ASSUMED);
         long seed = from;
         while (flawed.run(seed).violation().isEmpty()) {
             seed++;

@@ -1,0 +1,67 @@
+package io.slotkeeper.simulation.cluster;
+
+import static io.slotkeeper.simulation.cluster.Invariants.require;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.redis.FakeRedisCluster;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Which nodes have received the keys of slots that were copied: the source's are deleted only when their new owner is among them. What a
+ * node loses later, by a restart, is a matter of {@link Histories}.
+ */
+final class MovedKeys {
+    private final FakeCluster cluster;
+    private final Map<SlotSet, Set<NodeId>> holders = new HashMap<>();
+
+    MovedKeys(FakeCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** An agent has carried an order out. */
+    void done(Order order) {
+        boolean careful = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
+        if (order instanceof SlotOrder.CopySlots copy && copy.step() == CopyStep.FINISH) {
+            holders.put(copy.slots(), new HashSet<>());
+            arrive(copy.slots(), copy.target().id(), careful && copy.replicas() > 0);
+        } else if (order instanceof SlotOrder.RestoreKeys restore && careful) {
+            arrive(restore.slots(), restore.owner().id(), false);
+        }
+    }
+
+    private void arrive(SlotSet slots, NodeId target, boolean confirmed) {
+        Set<NodeId> reached = holders.computeIfAbsent(slots, unknown -> new HashSet<>());
+        reached.add(target);
+        FakeRedisCluster redis = cluster.redis();
+        Runnable replicate = () -> redis.fedBy(redis.node(target)).forEach(replica -> reached.add(replica.id));
+        if (confirmed) {
+            replicate.run();
+        } else {
+            cluster.time().after(redis.lagMicros(), replicate);
+        }
+    }
+
+    /** The leader has copies deleted at a shard's primary. */
+    void checkPurge(String shard, SlotOrder.PurgeSlots purge) {
+        boolean given = cluster.consensus()
+                .state()
+                .operations()
+                .windows()
+                .anyMatch(window -> window.state() == MoveWindow.State.SWITCHED
+                        && window.move().from().equals(shard)
+                        && window.move().slots().equals(purge.slots()));
+        require(
+                !given || holders.getOrDefault(purge.slots(), Set.of()).contains(purge.owner()),
+                () -> "the last copies of moved keys are deleted: "
+                        + cluster.nameOf(cluster.redis().node(purge.owner())) + " never got those of slots "
+                        + purge.slots());
+    }
+}
