@@ -118,6 +118,10 @@ class FakeSlotNodes {
         if (order instanceof Order.BumpEpoch) {
             raiseEpoch(id);
         }
+        if (order instanceof Order.PauseWrites) {
+            pauseHandedOver(id);
+            return new Result(true, "", Map.of());
+        }
         if (order instanceof Order.Report || order instanceof Order.BumpEpoch) {
             return new Result(true, "", Map.of());
         }
@@ -169,6 +173,17 @@ class FakeSlotNodes {
             return new Result(true, "", Map.of(SlotOrder.SettleSlots.TAKEN, taken));
         }
         return moveKeys(id, (SlotOrder.MoveKeys) order);
+    }
+
+    /** Of a pause only that counts which keeps writes from slots that the log has given away. */
+    private void pauseHandedOver(NodeId id) {
+        FakeSlots node = nodes.get(id);
+        state.operations()
+                .windows()
+                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
+                .map(window -> window.move().slots())
+                .filter(slots -> ownsAll(node, slots, id))
+                .forEach(slots -> node.finished = node.finished.union(slots));
     }
 
     static boolean ownsAll(FakeSlots view, SlotSet slots, NodeId owner) {

@@ -158,6 +158,31 @@ class MigratorFaultsTest extends MovedSlots {
         checkMoved();
     }
 
+    /** It has restarted together with its agent, which knows of no copy and cannot switch the slots. */
+    @Test
+    void aSourceThatHasForgottenItsPauseWaitsAnewBeforeTheTargetServes() {
+        Random random = new Random(7);
+        while (ordered("SwitchSlots").isEmpty()) {
+            migrator.attend();
+            port.step(random, 0);
+            migrator.attend();
+        }
+        int slot = port.node(1).finished.first();
+        port.node(1).finished = SlotSet.empty();
+        FakePort.Pending change = ordered("SwitchSlots").get(0);
+        port.pending.remove(change);
+        change.lose().run();
+
+        boolean waited = false;
+        for (int i = 0; i < 500 && !id(4).equals(port.node(4).owners.get(slot)); i++) {
+            waited = port.node(1).finished.contains(slot);
+            migrator.attend();
+            port.step(random, 0);
+        }
+        assertThat(port.node(4).owners).containsEntry(slot, id(4));
+        assertThat(waited).as(tail()).isTrue();
+    }
+
     @Property(tries = 100)
     void lostOrdersAndAnswersDelayOnly(
             @ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic, @ForAll boolean byTarget) {
