@@ -94,6 +94,25 @@ public final class SlotMap {
         return shards.values().stream().flatMap(Shard::nodes);
     }
 
+    /**
+     * Primaries that were being failed over in the map before this one, and have a successor now. They may be dead or hang: what waits for
+     * their answers waits in vain. One that handed over in a switchover is not among them.
+     */
+    public List<Node> primariesLostSince(SlotMap before) {
+        return before.shards.values().stream()
+                .filter(Shard::failingOver)
+                .flatMap(shard -> shard.primary().filter(former -> isSucceeded(shard.id(), former)).stream())
+                .toList();
+    }
+
+    private boolean isSucceeded(String shard, Node former) {
+        return shard(shard)
+                .filter(now -> !now.failingOver())
+                .flatMap(Shard::primary)
+                .filter(primary -> !primary.id().equals(former.id()))
+                .isPresent();
+    }
+
     /** Where clients reach the node to which another one redirects; {@code host:port}, as the redirection has it. */
     public String targetOf(String redirection) {
         return nodes().filter(node -> node.inside().equals(redirection))

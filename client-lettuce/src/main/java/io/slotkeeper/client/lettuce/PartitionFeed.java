@@ -14,7 +14,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -52,20 +51,10 @@ final class PartitionFeed {
      * @return whether a node is left out from now on
      */
     synchronized boolean take(SlotMap next) {
-        boolean lost = false;
-        for (Shard shard : next.shards()) {
-            Optional<Node> former = map.shard(shard.id())
-                    .filter(Shard::failingOver)
-                    .flatMap(Shard::primary)
-                    .filter(node -> !shard.failingOver()
-                            && !Optional.of(node.id()).equals(shard.primary().map(Node::id)));
-            if (former.isPresent()) {
-                lostAt.put(former.get().id(), System.nanoTime());
-                lost = true;
-            }
-        }
+        List<Node> lost = next.primariesLostSince(map);
+        lost.forEach(former -> lostAt.put(former.id(), System.nanoTime()));
         map = next;
-        return lost;
+        return !lost.isEmpty();
     }
 
     /** Whether its connections have been or are about to be closed. */

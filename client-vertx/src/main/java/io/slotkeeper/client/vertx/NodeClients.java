@@ -1,7 +1,6 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.Node;
-import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.vertx.core.Future;
@@ -64,17 +63,7 @@ final class NodeClients {
         Set<String> useless = clients.keySet().stream()
                 .filter(address -> !present.contains(address))
                 .collect(Collectors.toSet());
-        for (Shard before : map.shards()) {
-            if (before.failingOver()) {
-                before.primary()
-                        .filter(old -> next.shard(before.id())
-                                .filter(shard -> !shard.failingOver())
-                                .flatMap(Shard::primary)
-                                .filter(primary -> !primary.id().equals(old.id()))
-                                .isPresent())
-                        .ifPresent(old -> useless.add(old.address()));
-            }
-        }
+        next.primariesLostSince(map).forEach(former -> useless.add(former.address()));
         map = next;
         useless.forEach(address -> {
             Redis client = clients.remove(address);
