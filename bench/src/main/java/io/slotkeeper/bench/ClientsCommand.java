@@ -2,6 +2,7 @@ package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.clients.ClientFault;
 import io.slotkeeper.bench.clients.ClientsBench;
+import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.cli.config.ConstantConverter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -58,7 +59,9 @@ final class ClientsCommand implements Callable<Integer> {
         choice.check(spec);
         return output.measure((session, progress) -> {
             choice.leftOut().ifPresent(progress);
-            return new ClientsBench(redis.layout(SHARDS, 1), rounds, choice.libraries(), progress)
+            // As users run it. All clients have the same cluster, so none gains by that.
+            BenchSetup layout = redis.layout(SHARDS, 1).withPrecedence();
+            return new ClientsBench(layout, rounds, choice.libraries(), progress)
                     .run(session, choice.present(), !choice.adaptersOnly, faults);
         });
     }
