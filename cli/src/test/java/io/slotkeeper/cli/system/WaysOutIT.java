@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -11,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Primaries that nobody notices to be of no use any more, because something answers at their address. */
+/** Shards that would take no writes for good: something answers at their primary's address, or an election finds no end. */
 class WaysOutIT {
     @TempDir
     Path dir;
@@ -40,6 +41,47 @@ class WaysOutIT {
                 }
             }
         }
+    }
+
+    @Test
+    void theOldPrimaryGoesOnWhenTheHostOfItsSuccessorFallsSilent() {
+        try (SystemCluster cluster =
+                SystemCluster.start(SystemOptions.of("silent", 1, 1).withAgentsApart())) {
+            String primary = cluster.primary("s1");
+            String replica = cluster.replicas("s1").get(0);
+            Await.until(SystemCluster.SOON, () -> "an election", () -> isElectedWhileSilent(cluster, replica));
+
+            try (RedisProbe probe = cluster.probe(primary)) {
+                Await.asserted(SystemCluster.SOON, () -> {
+                    assertThat(cluster.shard("s1").path("state").asText()).isEqualTo("active");
+                    assertThatNoException().isThrownBy(() -> probe.command("SET", "written", "meanwhile"));
+                });
+                thaw(cluster, replica);
+                cluster.awaitHealthy();
+                assertThat(cluster.primary("s1")).isEqualTo(primary);
+                assertThat(probe.command("GET", "written")).isEqualTo("meanwhile");
+            }
+        }
+    }
+
+    /** The request has to come before the leader misses the replica's agent; on a busy machine it may not. */
+    private static boolean isElectedWhileSilent(SystemCluster cluster, String replica) {
+        cluster.awaitHealthy();
+        long since = cluster.historyEnd();
+        cluster.agent(replica).freeze();
+        cluster.server(replica).sigstop();
+        cluster.rest().promoteNow("failover", "s1", "{}");
+        boolean elected = cluster.history(since).stream()
+                .anyMatch(entry -> entry.path("event").asText().equals("PRIMARY_ELECTED"));
+        if (!elected) {
+            thaw(cluster, replica);
+        }
+        return elected;
+    }
+
+    private static void thaw(SystemCluster cluster, String agent) {
+        cluster.server(agent).sigcont();
+        cluster.agent(agent).thaw();
     }
 
     /** As on a full disk: the dump cannot be written, and the server refuses writes with MISCONF. */

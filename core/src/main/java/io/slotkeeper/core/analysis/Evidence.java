@@ -25,7 +25,7 @@ public final class Evidence {
      * just started, and so holds back copies, may have taken a few writes before anybody looked; or it has started from old data: see
      * {@link Coverage}.
      */
-    static boolean restartedEmpty(ShardView view) {
+    public static boolean restartedEmpty(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.anyReplica(replica -> holdsCopiesBack(view)
                         ? hasMore(view, replica)

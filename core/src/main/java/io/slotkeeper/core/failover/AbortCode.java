@@ -30,9 +30,9 @@ public enum AbortCode {
         return text;
     }
 
-    /** The replica itself is to blame, so another one should be tried first. */
+    /** The replica itself is to blame, so another one should be tried first. One that was gone and is back is judged by what it holds. */
     boolean blamesCandidate() {
-        return this == PROMOTION_FAILED || this == CANDIDATE_GONE;
+        return this == PROMOTION_FAILED;
     }
 
     /** What the person who asked for the promotion is told. */

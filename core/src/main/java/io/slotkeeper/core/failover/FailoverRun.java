@@ -28,6 +28,7 @@ import java.util.Optional;
  * PROMOTING  another node claims slots: order Fence first; it may be a primary of before that has come back
  *            order Promote;             done → activate; not done → abort; unknown, or promised to the old one → again
  * any time   the candidate reports to be primary → activate; its process is gone, or another one runs → give up
+ *            its agent is lost: no Promote was ordered → abort; else see {@link SilentCandidate}
  * give up    a Promote may be on its way: order Report to the candidate, with the next epoch so that no delayed Promote
  *            can follow it; then abort, unless it is primary
  * </pre>
@@ -67,12 +68,16 @@ final class FailoverRun extends PromotionRun {
     private boolean mayBePromoted;
 
     private long lastAttemptNanos;
+    /** After this no order to promote is carried out, of this leader or of the one before. */
+    private long lastOrderNanos;
+
     private Optional<Moment> promoteSent = Optional.empty();
 
     FailoverRun(LoopContext context, Leases leases, Election election, PromotionTimes times) {
         super(context, election, times);
         this.leases = leases;
         beganNanos = context.now().nanos();
+        lastOrderNanos = beganNanos;
         candidateRun = times.candidateRun();
         harmlessRun = times.goneRun();
         noteIfGone(context.sight(former));
@@ -95,6 +100,8 @@ final class FailoverRun extends PromotionRun {
     void resume() {
         mayBeOrdered = true;
         mayBePromoted = true;
+        long ledMillis = Math.max(ATTEMPT_MILLIS, context.options().leases().leaseMillis());
+        lastOrderNanos = context.now().nanosAfter(ledMillis + ATTEMPT_MILLIS);
         advance();
     }
 
@@ -112,13 +119,15 @@ final class FailoverRun extends PromotionRun {
 
     @Override
     void attendTo() {
-        if (isEnding() || sealing) {
+        if (isEnding() || (mayBeOrdered && endsBySilence(lastOrderNanos)) || sealing) {
             return;
         }
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
         } else if (context.sight(candidate).isGone()) {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
+        } else if (!mayBeOrdered && context.sight(candidate).agentLost()) {
+            abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " is silent");
         } else if (hasRestarted()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted, and may hold older data");
         } else if (!ordering && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
@@ -299,7 +308,7 @@ final class FailoverRun extends PromotionRun {
     }
 
     private void promote() {
-        waitsForConfirmation = !leases.mayOrder(candidate);
+        waitsForConfirmation = !leases.mayOrder(candidate) || !hasJustLed();
         if (waitsForConfirmation || !isCandidateHeard()) {
             ordering = false;
             return;
@@ -315,10 +324,18 @@ final class FailoverRun extends PromotionRun {
         mayBeOrdered = true;
         long soon = context.now().nanosAfter(ATTEMPT_MILLIS);
         long notAfter = isLeaseOver(context.sight(former)) ? soon : Math.min(soon, wordCountsUntilNanos());
+        lastOrderNanos = lastOrderNanos - soon > 0 ? lastOrderNanos : soon;
         order(candidate, promotion(0, candidateRun, harmlessRun), notAfter, ATTEMPT_MILLIS, outcome -> {
             ordering = false;
             promotionEnded(outcome);
         });
+    }
+
+    /** A leader that was deposed orders no promotion for long: its successor may give a silent candidate up. */
+    private boolean hasJustLed() {
+        boolean ownDecision = !times.candidateRun().isEmpty();
+        return leases.isLeadershipFresh()
+                || (ownDecision && context.now().millisSince(times.decidedNanos()) <= ATTEMPT_MILLIS);
     }
 
     /** After a pause of this leader the candidate may run as another process, which holds less. */

@@ -89,7 +89,7 @@ public final class Failovers {
         leaderlessSince.remove(shard.id());
         Decision decision = decide(view, findings);
         if (decision instanceof Decision.Promote promote) {
-            if (!retreat.isResting(shard)) {
+            if (!retreat.isResting(shard) && promotions.mayElect(shard.id())) {
                 promote(view, promote);
             }
         } else if (decision instanceof Decision.Skip skip && skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA) {
@@ -302,6 +302,11 @@ public final class Failovers {
                 .filter(replica -> Evidence.waitsForFormer(view, replica))
                 .forEach(replica -> barred.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
         barred.putAll(promotions.barred());
+        if (Evidence.restartedEmpty(view)
+                && !view.anyReplica(other -> other.isUp() && !barred.containsKey(other.id()))) {
+            // Without an election nothing fences the primary, and what it accepts meanwhile is lost.
+            barred.values().removeIf(Exclusion.FAILED_RECENTLY::equals);
+        }
         return barred;
     }
 

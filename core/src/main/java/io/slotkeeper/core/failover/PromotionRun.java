@@ -7,9 +7,11 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.context.Rivals;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.FormerPrimary;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -26,6 +28,8 @@ import java.util.function.Consumer;
 
 /** Carries out one open election of this leader. Everything that failovers and switchovers have in common. */
 abstract class PromotionRun {
+    private static final long FORGET_MILLIS = 1500;
+
     final LoopContext context;
     final Election election;
     final Shard shard;
@@ -33,7 +37,9 @@ abstract class PromotionRun {
     final Node former;
     final PromotionTimes times;
     private final Map<String, Long> figures = new TreeMap<>();
+    private final SilentCandidate silentCandidate;
     private boolean ending;
+    private boolean forgetting;
 
     PromotionRun(LoopContext context, Election election, PromotionTimes times) {
         this.context = context;
@@ -42,6 +48,7 @@ abstract class PromotionRun {
         this.shard = context.state().map().shard(election.shard()).orElseThrow();
         this.candidate = shard.node(election.candidate()).orElseThrow();
         this.former = shard.node(election.former()).orElseThrow();
+        this.silentCandidate = new SilentCandidate(context, shard, candidate);
         figures.put("epoch", election.epoch());
         figures.put("estimatedLossBytes", election.estimatedLossBytes());
     }
@@ -61,9 +68,9 @@ abstract class PromotionRun {
     /** The leadership was confirmed: a promotion may be ordered now that could not before. */
     void leadershipConfirmed() {}
 
-    /** An end has been proposed; nothing is to be started any more. */
+    /** An end has been proposed, or is about to be; nothing is to be started any more. */
     boolean isEnding() {
-        return ending;
+        return ending || forgetting;
     }
 
     void figure(String name, long value) {
@@ -88,6 +95,58 @@ abstract class PromotionRun {
 
     private boolean wasPromoted(NodeSight sight) {
         return sight.view().filter(v -> v.isPrimaryOf(due())).isPresent();
+    }
+
+    /**
+     * Ends the election if the silence of the candidate's agent allows it, see {@link SilentCandidate}.
+     *
+     * @param lastOrderNanos after this no order to promote is carried out
+     * @return whether it does
+     */
+    boolean endsBySilence(long lastOrderNanos) {
+        switch (silentCandidate.judge(lastOrderNanos)) {
+            case PROMOTED -> activate();
+            case LOST -> goOnWithoutCandidate();
+            case OPEN -> {}
+        }
+        return isEnding();
+    }
+
+    /** Only an old primary that has all its data counts as newer than the candidate from then on. */
+    private void goOnWithoutCandidate() {
+        NodeSight old = context.sight(former);
+        String why =
+                "nobody reaches " + candidate.address() + "; writes that it accepted as a primary, if any, are lost";
+        if (!old.isUpAs(NodeRole.PRIMARY)) {
+            abort(AbortCode.CANDIDATE_GONE, why);
+        } else if (old.view().filter(NodeView::isUnproven).isPresent()) {
+            abortOnceForgotten(AbortCode.CANDIDATE_GONE, why);
+        } else {
+            abortOnceForgotten(AbortCode.CANDIDATE_CUT_OFF, "");
+        }
+    }
+
+    /**
+     * The candidate may have been promoted, and then its claim is the newer one: the old primary would lose its slots, and what
+     * it accepted meanwhile, as soon as the two meet. So it forgets the candidate, which has to yield before it is met again. The
+     * old primary stays fenced until the log has the end.
+     */
+    void abortOnceForgotten(AbortCode code, String why) {
+        forgetting = true;
+        List<NodeId> others = context.state().map().shards().stream()
+                .flatMap(Shard::nodes)
+                .map(Node::id)
+                .filter(id -> !id.equals(candidate.id()))
+                .toList();
+        order(former, new Order.Forget(others), Long.MAX_VALUE, FORGET_MILLIS, outcome -> {
+            forgetting = false;
+            NodeSight old = context.sight(former);
+            if (outcome.done()
+                    || old.isGone()
+                    || (old.agentLost() && !old.reachable().orElse(true))) {
+                abort(code, why);
+            }
+        });
     }
 
     void order(Node node, Order order, long notAfterNanos, long timeoutMillis, Consumer<CommandOutcome> then) {
@@ -161,7 +220,8 @@ abstract class PromotionRun {
     /**
      * Of two claims with one epoch, Redis may make a newer one in the moment the nodes are back: newer than the candidate's, too. A primary
      * that takes slots in takes a newer epoch with them, of which nobody may have heard; nor may anybody know the epoch of one that was gone
-     * when this leader began, or was cut off before it could say that it took a higher one.
+     * when this leader began, or was cut off before it could say that it took a higher one. One that is silent after an election was given up
+     * may have been its candidate, and promoted.
      */
     private List<FormerPrimary> formers() {
         ShardView view = context.view(shard);
@@ -170,13 +230,15 @@ abstract class PromotionRun {
                 && context.state().operations().windows().anyMatch(window -> window.move()
                         .to()
                         .equals(shard.id()));
+        boolean followsAnother = election.epoch() > shard.epoch() + 1;
         view.nodes().filter(node -> !node.id().equals(candidate.id())).forEach(node -> {
             long claim = node.view().map(NodeView::configEpoch).orElse(0L);
-            boolean shared = context.configEpochs().isShared(view, node);
+            boolean shared = context.configEpochs().isShared(view, node)
+                    || (node.id().equals(former.id()) && isServedWith(claim));
             boolean unknown = takesSlots
                     || node.view().isEmpty()
                     || context.configEpochs().mayHaveRisen(node.id());
-            if (unknown && node.id().equals(former.id())) {
+            if (node.id().equals(former.id()) ? unknown : followsAnother && node.agentLost()) {
                 formers.add(new FormerPrimary(node.id(), Long.MAX_VALUE));
             } else if (shared
                     || new Rivals(view).mayRunAndClaim(node)
@@ -185,6 +247,15 @@ abstract class PromotionRun {
             }
         });
         return formers;
+    }
+
+    /** Whether another shard's primary has that config epoch, also one that was promoted a moment ago and has not been looked at since. */
+    private boolean isServedWith(long epoch) {
+        return context.state().map().shards().stream()
+                .filter(other -> !other.id().equals(shard.id()))
+                .map(other -> context.sight(other.primary()))
+                .anyMatch(primary -> primary.isUpAs(NodeRole.PRIMARY)
+                        && primary.view().orElseThrow().configEpoch() == epoch);
     }
 
     void activate() {

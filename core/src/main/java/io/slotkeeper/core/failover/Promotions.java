@@ -79,9 +79,14 @@ public final class Promotions {
         this.checks = new RequestChecks(context);
     }
 
-    /** The leader decided by itself; it decides again when the shard's nodes have said which slots are theirs. */
+    /** Not while the shard's nodes have yet to say which slots are theirs; the leader decides again when they have. */
+    boolean mayElect(String shard) {
+        return !context.state().operations().undecided().contains(shard);
+    }
+
+    /** The leader decided by itself. */
     void elect(PrimaryElected record, PromotionTimes times) {
-        if (!context.state().operations().undecided().contains(record.election().shard())) {
+        if (mayElect(record.election().shard())) {
             propose(record, Origin.ownDecision(times));
         }
     }

@@ -4,15 +4,12 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.Election;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,7 +26,8 @@ import java.util.OptionalLong;
  *                                                   not heard of it → return
  * CHECKING   order Report to the candidate, with the next epoch so that no delayed Promote can follow it
  *            primary → RESUMING; replica → undo; no answer → again, or when the old primary itself shows the outcome
- *            nothing heard of it for longer than its lease, or its process is gone → return
+ *            nothing heard of it for longer than its lease, or its process is gone → return; if the old primary is
+ *            not there either, or has lost its data, see {@link SilentCandidate}
  * return     order Forget to the old primary; abort; order ResumeWrites
  * undo       order ResumeWrites at once; abort
  * </pre>
@@ -52,8 +50,6 @@ final class SwitchoverRun extends PromotionRun {
     private static final long CHECK_AGAIN_MILLIS = 100;
     private static final long PROMISED_AGAIN_MILLIS = 20;
     private static final long RESUME_TIMEOUT_MILLIS = 1500;
-    /** How long a candidate with the only copy of the data is waited for. */
-    private static final long WAIT_FOR_DATA_MILLIS = 60_000;
 
     private final Leases leases;
     private final long timeoutMillis;
@@ -245,28 +241,15 @@ final class SwitchoverRun extends PromotionRun {
             resumeWrites();
         } else if (stillServes(context.sight(former))) {
             returnToFormer();
+        } else if (!context.sight(former).isUpAs(NodeRole.PRIMARY) || hasLostItsData(context.sight(former))) {
+            endsBySilence(lastMomentNanos());
         }
     }
 
-    /**
-     * The candidate may have been promoted, and then its claim is the newer one: the old primary would lose its slots, and what
-     * it accepted meanwhile, as soon as the two meet. So it forgets the candidate, which has to yield before it is met again. The
-     * old primary stays fenced until the log has the end.
-     */
     private void returnToFormer() {
-        ordering = true;
+        ordering = false;
         checking = true;
-        List<NodeId> others = context.state().map().shards().stream()
-                .flatMap(Shard::nodes)
-                .map(Node::id)
-                .filter(id -> !id.equals(candidate.id()))
-                .toList();
-        order(former, new Order.Forget(others), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-            ordering = false;
-            if (outcome.done() || context.sight(former).isGone()) {
-                abort(AbortCode.CANDIDATE_CUT_OFF, "");
-            }
-        });
+        abortOnceForgotten(AbortCode.CANDIDATE_CUT_OFF, "");
     }
 
     @Override
@@ -293,7 +276,8 @@ final class SwitchoverRun extends PromotionRun {
         return context.now().millisSince(pauseSentNanos) > timeoutMillis + settledMillis
                 && old.isUpAs(NodeRole.PRIMARY)
                 && old.view().filter(v -> context.ownsSlotsOf(shard, v)).isPresent()
-                && !(hasLostItsData(old) && context.now().millisSince(pauseSentNanos) < WAIT_FOR_DATA_MILLIS);
+                && !(hasLostItsData(old)
+                        && context.now().millisSince(pauseSentNanos) < SilentCandidate.WAIT_FOR_DATA_MILLIS);
     }
 
     /** It has restarted meanwhile, without what the candidate holds. */

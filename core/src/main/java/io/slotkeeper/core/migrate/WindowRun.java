@@ -102,10 +102,7 @@ abstract class WindowRun {
      * besides deletes its keys, and they may be all that is left of the shard's.
      */
     final boolean isContested(Shard from, Shard to) {
-        Optional<Shard> unproven = Stream.of(from, to).filter(port::isUnproven).findFirst();
-        if (unproven.isPresent()) {
-            retrySoon("primary " + unproven.get().primary().address() + " of shard "
-                    + unproven.get().id() + " has just started, and its data is compared with that of the others");
+        if (isUnproven(from) || isUnproven(to)) {
             return true;
         }
         Optional<Node> claimant = port.unboundedClaimant(from);
@@ -120,6 +117,16 @@ abstract class WindowRun {
         contested.ifPresent(shard -> retrySoon("a node that is down, or was replaced, claims slots of shard "
                 + shard.id() + " with a config epoch that its primary has yet to pass"));
         return contested.isPresent();
+    }
+
+    /** Whether a shard's primary may lack what another of its nodes holds; if so it is waited for. */
+    final boolean isUnproven(Shard shard) {
+        boolean unproven = port.isUnproven(shard);
+        if (unproven) {
+            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id()
+                    + " has just started, and its data is compared with that of the others");
+        }
+        return unproven;
     }
 
     /**
@@ -290,6 +297,11 @@ abstract class WindowRun {
      * that its shard gave away. Nodes that are down hear it when they come back.
      */
     final void tellOthers(Shard to) {
+        if (isUnproven(to)) {
+            // A former primary that is told has other slots than this one from then on, and cannot follow it with its
+            // keys.
+            return;
+        }
         if (unheard && !port.isChanging(to.id())) {
             // A replica believes its own primary as long as that one has the higher config epoch.
             order(to.primary(), to.id(), new Order.BumpEpoch(0), DECISIVE_MILLIS, raised -> unheard = false);

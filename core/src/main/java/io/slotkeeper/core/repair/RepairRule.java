@@ -49,7 +49,8 @@ import java.util.function.Predicate;
  *               connection to one that the map does not name, for a while
  * FOLLOW        a replica of the map follows another node, or none        follow the primary
  * ALLOW_SYNC    the primary of the map holds copies back, without need    allow them
- * UNFENCE       it is fenced, and holds the role that the map gives it    lift the fence
+ * UNFENCE       it is fenced, and holds the role that the map gives it;   lift the fence
+ *               no primary that lacks what a replica holds
  * OUTRANK       nobody has a higher config epoch than all claims of      take a higher one
  *               slots: a replica, or another primary if none can
  * </pre>
@@ -420,6 +421,7 @@ enum RepairRule {
         return c.reported().fenced()
                 && !claimsWhatWasLost(c)
                 && !c.isGivingSlotsAway()
+                && !(c.isPrimaryOfMap() && Evidence.restartedEmpty(c.shard()))
                 && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA);
     }
 }

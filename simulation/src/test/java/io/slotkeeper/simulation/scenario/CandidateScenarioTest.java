@@ -2,10 +2,16 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -32,6 +38,44 @@ class CandidateScenarioTest {
         cluster.start(old, false);
         assertThat(cluster.runUntil(cluster::isWell, 20_000)).isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(100);
+    }
+
+    /** What kept the process before it from being promoted says nothing of this one. */
+    @Test
+    void oneThatRestartsWithItsDataIsNotBarred() {
+        cluster.delayNext(OrderType.PROMOTE, 20);
+        cluster.restartUnseen(old, true);
+        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 500))
+                .isTrue();
+        cluster.restartUnseen(replica, false);
+
+        assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
+                .as(cluster::trace)
+                .isTrue();
+        assertThat(replica.node().keys()).isEqualTo(100);
+    }
+
+    /** No election is possible while servers move slots by themselves and have not said who owns them. */
+    @Test
+    void replicasAreNotAskedOverAndOverWhileNobodyCanBeElected() {
+        StagedCluster moving = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
+                .withMigration(new MigrationOptions(1024, 3, 1, 16, 20, true)));
+        FakeAgent source = moving.primaryOf("s1");
+        source.next(OrderType.MIGRATE_SLOTS, Reaction.LOST);
+        AskedOperations.accepted(moving, AskedOperations.request(OperationKind.MOVE, "s2"));
+        assertThat(moving.runUntil(
+                        () -> !moving.sent(SlotOrder.MigrateSlots.class).isEmpty(), 2000))
+                .isTrue();
+        moving.primaryOf("s2").next(OrderType.SETTLE_SLOTS, Reaction.LOST);
+        int before = moving.sent(Order.Report.class).size();
+
+        moving.crash(source);
+        moving.run(200);
+
+        assertThat(moving.primaryOf("s1")).isSameAs(source);
+        assertThat(moving.sent(Order.Report.class)).hasSizeLessThan(before + 10);
+        assertThat(moving.runUntil(() -> moving.primaryOf("s1") != source, 10_000))
+                .isTrue();
     }
 
     @Test
