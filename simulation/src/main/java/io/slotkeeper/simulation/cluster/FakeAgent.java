@@ -11,11 +11,13 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
 import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
@@ -61,7 +63,7 @@ public final class FakeAgent {
         this.process = new FakeProcess(time, clockOffsetNanos);
         this.dueNanos = clockNanos();
         this.guard = new FakeGuard(cluster, this);
-        this.copy = new FakeSlotCopy(this, redis, guard, time);
+        this.copy = new FakeSlotCopy(cluster, this, guard);
         this.data = new FakeDataWatch(cluster, this);
     }
 
@@ -160,7 +162,7 @@ public final class FakeAgent {
         commands = new CommandGuard();
         guard.stop();
         guard = new FakeGuard(cluster, this);
-        copy = new FakeSlotCopy(this, redis, guard, time);
+        copy = new FakeSlotCopy(cluster, this, guard);
         data = new FakeDataWatch(cluster, this);
         identity = new AgentIdentity(
                 identity.name(),
@@ -265,19 +267,14 @@ public final class FakeAgent {
         Result told = reaction.forced().orElse(result);
         long offset = told == Result.DONE ? offset(command.order()) : -1;
         return new CommandReply(
-                command.id(),
-                told,
-                told == Result.DONE ? text(command.order()) : "because of the test",
-                offset,
-                1,
-                figures(command.order()),
-                report());
+                command.id(), told, text(command.order(), told), offset, 1, figures(command.order()), report());
     }
 
     private Map<String, Long> figures(Order order) {
         return switch (order.type()) {
             case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveFigures(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotOrder.CountKeys.KEYS, 0L, SlotOrder.CountKeys.ATOMIC, 1L);
+            case LOOK -> Map.of(Presence.FIGURE, find((Order.Look) order).number());
             case SETTLE_SLOTS -> {
                 SlotOrder.SettleSlots settle = (SlotOrder.SettleSlots) order;
                 SlotSet owned = cluster.redis().node(settle.target()).slots;
@@ -287,8 +284,17 @@ public final class FakeAgent {
         };
     }
 
-    private String text(Order order) {
-        return order instanceof Order.Disclose ? node.belongings.toText() : "";
+    private Presence find(Order.Look look) {
+        return cluster.find(name(), look.node().id());
+    }
+
+    private String text(Order order, Result result) {
+        if (result == Result.DONE) {
+            return order instanceof Order.Disclose ? node.belongings.toText() : "";
+        }
+        return order instanceof SlotOrder.CopySlots slots && copy.lacksRoom(slots)
+                ? MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has no room for more keys")
+                : "because of the test";
     }
 
     private long offset(Order order) {
@@ -324,7 +330,7 @@ public final class FakeAgent {
             return Result.DONE;
         }
         if (order instanceof Order.Look look) {
-            return cluster.reaches(name(), look.node().id()) ? Result.DONE : Result.FAILED;
+            return find(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
         }
         if (!node.up) {
             return Result.FAILED;

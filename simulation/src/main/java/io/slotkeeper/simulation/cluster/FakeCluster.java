@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.simulation.machine.FakeNetwork;
@@ -229,9 +230,16 @@ public class FakeCluster {
         return Optional.ofNullable(agentsByNode.get(id));
     }
 
-    /** Whether a node answers somebody on another host. */
-    boolean reaches(String from, NodeId id) {
-        return answersProbe(id) && network.connectsBothWays(from, hostOf(id));
+    /** Whom somebody on another host finds at a node's address. */
+    Presence find(String from, NodeId id) {
+        FakeNode node = redis.node(id);
+        if (node == null || !network.connectsBothWays(from, hostOf(id))) {
+            return Presence.NOBODY;
+        }
+        if (node.usurped) {
+            return has(Flaw.STRANGER_BELIEVED) ? Presence.ITSELF : Presence.ANOTHER;
+        }
+        return node.answersWithin(nanos(), PROBE_PATIENCE_NANOS) ? Presence.ITSELF : Presence.NOBODY;
     }
 
     public VirtualTime time() {
@@ -388,11 +396,6 @@ public class FakeCluster {
         long id = nextRequest++;
         leader().step(new ControlEvent.Requested(id, request));
         return id;
-    }
-
-    boolean answersProbe(NodeId id) {
-        FakeNode node = redis.node(id);
-        return node != null && node.answersWithin(nanos(), PROBE_PATIENCE_NANOS);
     }
 
     /** The next order of that type is on its way for so much longer. */

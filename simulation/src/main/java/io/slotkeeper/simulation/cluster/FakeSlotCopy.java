@@ -12,6 +12,7 @@ import io.slotkeeper.simulation.redis.FakeRedisCluster;
 
 /** What an agent process knows of the slots that its node gives away. Copies take no time here; that writes wait does. */
 final class FakeSlotCopy {
+    private final FakeCluster cluster;
     private final FakeAgent agent;
     private final FakeRedisCluster redis;
     private final FakeGuard guard;
@@ -20,15 +21,28 @@ final class FakeSlotCopy {
     /** Writes wait until these are given away. */
     private SlotSet awaited = SlotSet.empty();
 
-    FakeSlotCopy(FakeAgent agent, FakeRedisCluster redis, FakeGuard guard, VirtualTime time) {
+    FakeSlotCopy(FakeCluster cluster, FakeAgent agent, FakeGuard guard) {
+        this.cluster = cluster;
         this.agent = agent;
-        this.redis = redis;
+        this.redis = cluster.redis();
         this.guard = guard;
-        this.time = time;
+        this.time = cluster.time();
+    }
+
+    /** Whether the order would send keys to a node that could take them only by evicting others. */
+    boolean lacksRoom(SlotOrder.CopySlots order) {
+        return order.step() != CopyStep.STOP && redis.node(order.target().id()).memoryFull;
     }
 
     Result carryOut(SlotOrder.CopySlots order) {
         FakeNode node = agent.node();
+        if (lacksRoom(order) && !cluster.has(Flaw.MEMORY_NOT_WATCHED)) {
+            copied = SlotSet.empty();
+            if (awaited.equals(order.slots())) {
+                resume(node);
+            }
+            return Result.FAILED;
+        }
         if (order.step() == CopyStep.BEGIN) {
             copied = order.slots();
         } else if (order.step() != CopyStep.STOP && !copied.equals(order.slots())) {

@@ -34,7 +34,14 @@ public enum Flaw {
     MOVED_KEYS_ASSUMED,
     /** Scripts write to a fenced server, as before Redis 6.2.7. */
     FENCE_LEAKS,
-
+    /** A replica counts as linked as long as it is up. */
+    LINK_NOT_WATCHED,
+    /** Keys are copied to a target whatever room it has, so that it evicts others. */
+    MEMORY_NOT_WATCHED,
+    /** Whoever answers at a node's address is taken for that node. */
+    STRANGER_BELIEVED,
+    /** A server that waits for a processor is taken to have had the time to confirm its fence. */
+    WAITING_NOT_COUNTED,
     /** Clocks run at rates that differ by more than the product assumes. */
     CLOCKS_DRIFT
 }

@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +30,10 @@ final class MovedKeys {
     /** An agent has carried an order out. */
     void done(Order order) {
         boolean careful = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
+        if (order instanceof SlotOrder.CopySlots copy && copy.step() != CopyStep.STOP) {
+            FakeNode target = cluster.redis().node(copy.target().id());
+            require(!target.memoryFull, () -> "a move evicts keys: " + cluster.nameOf(target) + " has no room");
+        }
         if (order instanceof SlotOrder.CopySlots copy && copy.step() == CopyStep.FINISH) {
             holders.put(copy.slots(), new HashSet<>());
             arrive(copy.slots(), copy.target().id(), careful && copy.replicas() > 0);

@@ -130,6 +130,8 @@ public final class FakeNode {
     boolean frozen;
     /** It cannot write its files, and so takes no writes. */
     public boolean diskFull;
+    /** It has reached its maxmemory, and evicts keys for those that come. */
+    public boolean memoryFull;
 
     public boolean fenced;
     /** Replicas that every write needs. */

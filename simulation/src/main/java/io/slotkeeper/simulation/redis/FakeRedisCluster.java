@@ -44,6 +44,7 @@ public final class FakeRedisCluster {
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean fencesLeak;
+    private boolean linksLookUp;
     private boolean startsMayLose;
     private Release release = Release.REDIS_7_0;
     private boolean forgetsFormer = true;
@@ -106,6 +107,11 @@ public final class FakeRedisCluster {
     /** A mistake: fenced nodes take writes. */
     public void leakFences() {
         fencesLeak = true;
+    }
+
+    /** A mistake: a replica that cannot log in is said to be linked. */
+    public void hideBrokenLinks() {
+        linksLookUp = true;
     }
 
     /** What kind of servers they are. */
@@ -409,7 +415,7 @@ public final class FakeRedisCluster {
                 node.primary,
                 node.replicationId,
                 node.offset,
-                node.linkUp,
+                node.linkUp || (linksLookUp && node.lockedOut),
                 node.isSynced(),
                 node.keys,
                 claimedEpoch(node),

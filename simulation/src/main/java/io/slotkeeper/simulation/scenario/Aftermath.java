@@ -2,9 +2,14 @@ package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.cluster.Invariants.require;
 
+import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.detect.DetectionSettings;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -16,13 +21,18 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.redis.FakeNode;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** What has to come after a {@link Storm}: processes run again, people do what the status says, and the cluster does the rest. */
 final class Aftermath {
     /** Election, grace, lease, min-interval, and the 2 s of a restarted primary, one after the other. */
     static final long WRITABLE_MILLIS = 10_000;
+
+    /** So much longer where a host is lost: a new leader waits for an agent that it has never heard. */
+    private static final long UNHEARD_MILLIS = DetectionSettings.defaults().graceMillis();
 
     static final long READY_MILLIS = 60_000;
     private static final long DECISION_MILLIS = 1_000;
@@ -54,7 +64,9 @@ final class Aftermath {
 
     /** Whoever has died, or was dismissed in favour of the process before it. */
     private void restartAgents() {
-        cluster.agents().stream().filter(a -> !a.isRunning()).forEach(FakeAgent::restart);
+        cluster.agents().stream()
+                .filter(a -> !a.isRunning() && !a.node().usurped)
+                .forEach(FakeAgent::restart);
     }
 
     /**
@@ -67,10 +79,19 @@ final class Aftermath {
             return;
         }
         for (Shard shard : cluster.map().shards()) {
-            if (shard.nodes().noneMatch(n -> isOfUse(shard, cluster.redis().node(n.id()))) || isUntold(shard)) {
-                shard.nodes().forEach(n -> startIfDown(cluster.redis().node(n.id())));
+            if (isUndecided(shard)) {
+                // No replica may take over for seconds, and an agent that starts with its node fences nothing:
+                // docs/design/slots.md.
+                cluster.redis().startsMayLose(true);
+                start(shard);
+            } else if (shard.nodes().noneMatch(node -> isOfUse(shard, node)) || isUntold(shard) || awaitsData(shard)) {
+                start(shard);
             }
         }
+    }
+
+    private void start(Shard shard) {
+        shard.nodes().forEach(node -> startIfDown(cluster.redis().node(node.id())));
     }
 
     /** Its primary died before its replicas heard who has slots that it gave away: none of them may claim those. */
@@ -85,6 +106,22 @@ final class Aftermath {
                         .filter(replica -> replica.up && replica.primary.isPresent())
                         .allMatch(replica ->
                                 cluster.redis().slotsOfPrimary(replica).intersects(others));
+    }
+
+    /** The servers were moving slots by themselves, and neither primary is there to say who owns them: the status asks to start one. */
+    private boolean isUndecided(Shard shard) {
+        Set<String> undecided = cluster.consensus().state().operations().undecided();
+        return undecided.contains(shard.id()) && undecided.stream().noneMatch(id -> node(cluster.shard(id)).up);
+    }
+
+    /** Its primary has restarted, and the host of the replica that was to take over is lost: the leader waits a minute for that one's data. */
+    private boolean awaitsData(Shard shard) {
+        FakeNode primary = node(shard);
+        return shard.state() != ShardState.ACTIVE
+                && primary.syncHeld
+                && !primary.elected
+                && shard.replicas().stream().anyMatch(replica -> cluster.redis().node(replica.id()).usurped)
+                && shard.replicas().stream().noneMatch(replica -> isOfUse(shard, replica));
     }
 
     private void takeDrainsBack() {
@@ -110,12 +147,8 @@ final class Aftermath {
     }
 
     /** Where nobody can tell whose data counts, the status names two commands: people give the one that keeps more. */
-    private boolean hasChosenData() {
-        if (!raft.isLed()) {
-            return false;
-        }
+    private boolean hasChosenData(String status) {
         boolean chosen = true;
-        String status = cluster.leader().loop().overview(cluster.leader().now()).text();
         for (Shard shard : cluster.map().shards()) {
             if (status.contains("`slotkeeper failover " + shard.id() + " --to ")) {
                 boolean either = status.contains("`slotkeeper failover " + shard.id() + "`");
@@ -134,21 +167,37 @@ final class Aftermath {
         return chosen;
     }
 
+    /** People correct the password of a replica when the status names it, and not before. */
+    private boolean hasMendedLinks(String status) {
+        List<FakeAgent> lockedOut = cluster.agents().stream()
+                .filter(agent -> agent.node().lockedOut && agent.node().role == NodeRole.REPLICA)
+                .toList();
+        lockedOut.stream()
+                .filter(agent -> status.contains("(" + agent.name() + ") has received nothing"))
+                .forEach(agent -> agent.node().lockedOut = false);
+        return lockedOut.isEmpty();
+    }
+
     /** A node that the shard can go on with: its primary, or a replica that has finished its first sync from it. */
-    private static boolean isOfUse(Shard shard, FakeNode node) {
+    private boolean isOfUse(Shard shard, Node member) {
+        FakeNode node = cluster.redis().node(member.id());
         NodeId primary = shard.primary().id();
-        boolean replica = node.role == NodeRole.REPLICA && node.synced && node.data != null;
+        boolean replica = node.role == NodeRole.REPLICA && node.synced && node.data != null && !node.lockedOut;
         return node.up && (node.id.equals(primary) || (replica && node.primary.equals(Optional.of(primary))));
     }
 
     private void startIfDown(FakeNode node) {
         if (!node.up) {
             cluster.trace(() -> "the node of " + cluster.nameOf(node) + " starts");
+            node.usurped = false;
+            restartAgents();
             cluster.start(cluster.agentBeside(node.id).orElseThrow(), false);
         }
     }
 
     private void awaitWrites() {
+        boolean hostLost = cluster.redis().nodes().stream().anyMatch(node -> node.usurped);
+        long millis = WRITABLE_MILLIS + (hostLost ? UNHEARD_MILLIS : 0);
         boolean writable = await(
                 () -> {
                     restartAgents();
@@ -157,10 +206,10 @@ final class Aftermath {
                     return cluster.map().shards().stream().allMatch(this::isWritable);
                 },
                 LOOK_MILLIS,
-                WRITABLE_MILLIS);
+                millis);
         require(
                 writable,
-                () -> "a shard takes no writes " + WRITABLE_MILLIS + " ms after all faults: "
+                () -> "a shard takes no writes " + millis + " ms after all faults: "
                         + cluster.map().shards().stream()
                                 .filter(s -> !isWritable(s))
                                 .map(this::describe)
@@ -203,7 +252,10 @@ final class Aftermath {
                     // An order that was late may have ended one of them only now.
                     cluster.redis().nodes().forEach(this::startIfDown);
                     resumeOperations();
-                    return hasChosenData() && cluster.isReady() && SlotFaults.isSettled(cluster);
+                    return raft.isLed()
+                            && isInOrder(cluster.leader()
+                                    .loop()
+                                    .overview(cluster.leader().now()));
                 },
                 STATUS_MILLIS,
                 READY_MILLIS);
@@ -212,6 +264,17 @@ final class Aftermath {
                 () -> "the cluster is not in order " + READY_MILLIS + " ms after all faults: "
                         + cluster.leader().loop().overview(cluster.leader().now())
                         + cluster.consensus().state().operations());
+    }
+
+    /** A primary that lacks what a replica holds may serve, and is about to be replaced. */
+    private boolean isInOrder(ClusterOverview status) {
+        return hasChosenData(status.text())
+                && hasMendedLinks(status.text())
+                && status.ready()
+                && status.shards().stream()
+                        .flatMap(shard -> shard.findings().stream())
+                        .noneMatch(finding -> finding.code().equals(AnalysisCode.PRIMARY_RESTARTED_EMPTY.name()))
+                && SlotFaults.isSettled(cluster);
     }
 
     private boolean await(BooleanSupplier condition, long everyMillis, long millis) {

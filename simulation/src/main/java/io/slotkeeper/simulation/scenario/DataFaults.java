@@ -7,6 +7,9 @@ import io.slotkeeper.simulation.redis.Release;
 
 /** Faults that leave a node with old data, or with none of what its primary writes. */
 final class DataFaults {
+    /** Long enough to meet a move. */
+    private static final long MEMORY_FULL_MILLIS = 1000;
+
     private DataFaults() {}
 
     /** From now on every restart goes back to the last dump. Replicas hold back copies as they have since their start. */
@@ -53,9 +56,33 @@ final class DataFaults {
             return "";
         }
         node.lockedOut = true;
+        node.disconnect();
         storm.later(
                 fault.lastsMillis(), "the node of " + agent.name() + " can log in again", () -> node.lockedOut = false);
         return "the node of " + agent.name() + " cannot log in to its primary";
+    }
+
+    /** Until people read of it in the status, see {@link Aftermath}. */
+    static String lockOut(Storm storm, Fault fault) {
+        FakeAgent agent = storm.agent(fault.first());
+        FakeNode node = agent.node();
+        if (node.role != NodeRole.REPLICA) {
+            return "";
+        }
+        node.lockedOut = true;
+        node.disconnect();
+        return "the node of " + agent.name() + " has a wrong password for its primary from now on";
+    }
+
+    static String fillMemory(Storm storm, Fault fault) {
+        FakeAgent agent = storm.primary(fault.first());
+        FakeNode node = agent.node();
+        node.memoryFull = true;
+        storm.later(
+                MEMORY_FULL_MILLIS + fault.lastsMillis(),
+                "the node of " + agent.name() + " has room",
+                () -> node.memoryFull = false);
+        return "the node of " + agent.name() + " has no room for more keys";
     }
 
     static String stallCopies(Storm storm, Fault fault) {

@@ -62,7 +62,10 @@ enum FaultKind {
     PRIMARY_RESTORED(DataFaults::restorePrimary),
     LINK_BROKEN(DataFaults::breakLink),
     COPIES_STALLED(DataFaults::stallCopies),
-    DISK_FULL(DataFaults::fillDisk);
+    DISK_FULL(DataFaults::fillDisk),
+    PASSWORD_WRONG(DataFaults::lockOut),
+    MEMORY_FULL(DataFaults::fillMemory),
+    ADDRESS_TAKEN(NodeFaults::loseHost);
 
     private static final Set<FaultKind> AMBUSHES =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
@@ -89,9 +92,9 @@ enum FaultKind {
         return List.of(MOVE, REBALANCE, STEER, MOVE_BY_HAND);
     }
 
-    /** What makes data old. */
+    /** What makes data old, or takes it away. */
     static List<FaultKind> data() {
-        return List.of(DUMPS_ONLY, SAVE, FLUSH, BACKUP, PRIMARY_RESTORED, LINK_BROKEN, COPIES_STALLED, DISK_FULL);
+        return List.copyOf(EnumSet.range(DUMPS_ONLY, ADDRESS_TAKEN));
     }
 
     /** Whether it holds, or waits for something else to happen, from the beginning. */

@@ -25,6 +25,18 @@ final class NodeFaults {
         return "the node of " + agent.name() + " dies";
     }
 
+    /** Nobody says that the node is dead, and somebody answers at its address: until its shard takes writes, see {@link Aftermath}. */
+    static String loseHost(Storm storm, Fault fault) {
+        FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
+        if (!agent.isRunning() || !storm.mayDisturb()) {
+            return "";
+        }
+        agent.stop();
+        storm.cluster().redis().crash(agent.node());
+        agent.node().usurped = true;
+        return "the host of " + agent.name() + " is lost, and another server gets its address";
+    }
+
     static String start(Storm storm, Fault fault) {
         List<FakeAgent> down =
                 storm.cluster().agents().stream().filter(a -> !a.node().up).toList();

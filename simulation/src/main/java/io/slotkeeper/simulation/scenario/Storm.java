@@ -62,6 +62,9 @@ public final class Storm {
         if (flaws.contains(Flaw.FENCE_LEAKS)) {
             cluster.redis().leakFences();
         }
+        if (flaws.contains(Flaw.LINK_NOT_WATCHED)) {
+            cluster.redis().hideBrokenLinks();
+        }
         if (flaws.contains(Flaw.EPOCHS_COLLIDE)) {
             cluster.redis().rememberFormer();
         }
@@ -198,6 +201,9 @@ public final class Storm {
      * that no leader hears of may win by the config epoch of another shard: a limit of docs/design/failover.md.
      */
     boolean mayReturn(FakeAgent agent) {
+        if (agent.node().usurped) {
+            return false;
+        }
         boolean heard = raft.isLed()
                 && cluster.network()
                         .connectsBothWays(agent.name(), cluster.leader().name());

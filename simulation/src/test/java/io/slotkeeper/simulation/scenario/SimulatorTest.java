@@ -35,7 +35,7 @@ class SimulatorTest {
 
     /** Each of them once broke an invariant, and does so without its remedy for as long as its run stays the same. */
     @ParameterizedTest
-    @ValueSource(longs = {368_601, 519_184, 531_842, 579_592, 683_592, 739_252, 786_191, 792_019, 859_029, 998_919})
+    @ValueSource(longs = {17_663, 18_288, 62_149, 91_694, 113_358, 121_649, 522_522, 530_977, 643_784})
     void rareSeedsViolateNothing(long seed) {
         assertThat(withDataFaults.run(seed).violation()).isEmpty();
     }
@@ -67,23 +67,26 @@ class SimulatorTest {
     /** A simulation that cannot fail proves nothing: a deliberate mistake breaks an invariant for one of so many seeds. */
     @ParameterizedTest
     @CsvSource({
-        "LEASE_NOT_WAITED_FOR, 0",
-        "PROMISE_IGNORED, 100",
-        "PRIMARY_NOT_RECHECKED, 0",
-        "DEADLINE_NOT_RECHECKED, 3800",
-        "UNCOMMITTED_OBEYED, 0",
-        "DISK_FORGETS, 0",
-        "DATA_NOT_TOLD, 5800",
-        "MOVED_KEYS_ASSUMED, 190",
-        "FENCE_LEAKS, 0",
+        "LEASE_NOT_WAITED_FOR,   false,    0, more than one node accepts writes",
+        "PROMISE_IGNORED,        false,    0, more than one node accepts writes",
+        "PRIMARY_NOT_RECHECKED,  false,    0, takes no writes",
+        "DEADLINE_NOT_RECHECKED, false, 2950, more than one node accepts writes",
+        "UNCOMMITTED_OBEYED,     false,    0, before it is committed",
+        "DISK_FORGETS,           false,    0, a committed record was replaced",
+        "SYNC_NOT_HELD,          false, 2290, a full copy",
+        "DATA_NOT_TOLD,          true,  2210, without holding write",
+        "MOVED_KEYS_ASSUMED,     true,   800, the last copies of moved keys are deleted",
+        "FENCE_LEAKS,            true,     0, more than one node accepts writes",
+        "LINK_NOT_WATCHED,       true,     0, is not in order",
+        "MEMORY_NOT_WATCHED,     true,   250, a move evicts keys",
+        "STRANGER_BELIEVED,      true,     0, takes no writes",
     })
-    void everyMistakeIsFound(Flaw flaw, long from) {
-        Simulator flawed =
-                new Simulator(EnumSet.of(flaw), flaw == Flaw.DATA_NOT_TOLD || flaw == Flaw.MOVED_KEYS_ASSUMED);
+    void everyMistakeIsFound(Flaw flaw, boolean dataFaults, long from, String violation) {
+        Simulator flawed = new Simulator(EnumSet.of(flaw), dataFaults);
         long seed = from;
-        while (flawed.run(seed).violation().isEmpty()) {
+        while (!flawed.run(seed).violation().orElse("").contains(violation)) {
             seed++;
-            assertThat(seed).as("seeds without a violation").isLessThan(from + 2000);
+            assertThat(seed).as("seeds without that violation").isLessThan(from + 4000);
         }
         System.out.println(flaw + " is found by seed " + seed);
         String explanation = flawed.explain(seed);

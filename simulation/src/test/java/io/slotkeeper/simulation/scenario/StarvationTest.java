@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Nothing fails on a machine without time, so nothing must be failed over or killed. The first lease that is renewed late may end before the
@@ -68,6 +71,23 @@ class StarvationTest {
             }
         }
         assertThat(wrong.toString()).isEmpty();
+    }
+
+    /** Its lease ends while it waits for a processor, for longer than a fence may take. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatCannotConfirmItsFenceInTimeIsKilledOnlyByMistake(boolean flawed) {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        if (flawed) {
+            cluster.add(Flaw.WAITING_NOT_COUNTED);
+        }
+        FakeAgent primary = cluster.primaryOf("s1");
+        cluster.isolate(primary);
+        primary.node().starve(cluster.nanos(), Long.MAX_VALUE);
+
+        cluster.run(2000);
+
+        assertThat(primary.node().isUp()).isEqualTo(!flawed);
     }
 
     private static List<String> runs(StagedCluster cluster) {
