@@ -9,17 +9,17 @@ import io.slotkeeper.cli.process.StopSignal;
 
 /** Prints every change of the slot map as lines, where there is no terminal to draw on. */
 record ChangeLines(CoordinatorClient client, Narrator narrator) {
-    /** Blocks until the signal comes. */
-    void follow(StopSignal signal) {
-        Thread reader = new Thread(() -> read(signal), "quickstart-changes");
+    /** Prints what came after a version. Blocks until the signal comes. */
+    void follow(long since, StopSignal signal) {
+        Thread reader = new Thread(() -> read(since, signal), "quickstart-changes");
         reader.setDaemon(true);
         reader.start();
         signal.await();
     }
 
-    private void read(StopSignal signal) {
+    private void read(long since, StopSignal signal) {
         try {
-            new FollowedSlots(client, -1, notice -> tellUnlessStopped(signal, notice))
+            new FollowedSlots(client, since, notice -> tellUnlessStopped(signal, notice))
                     .follow((frame, text) -> print(frame), signal::isStopped);
         } catch (CommandFailure e) {
             tellUnlessStopped(signal, "changes are not shown any more: " + e.getMessage());

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
@@ -36,8 +37,12 @@ final class QuickstartSession {
         Runtime.getRuntime().addShutdownHook(closer);
         try {
             if (started(signal)) {
+                // Whoever reads READY may kill a node before the stream is open.
+                long version = Json.parse(cluster.client().get("/v1/slots"))
+                        .path("version")
+                        .asLong();
                 announce();
-                show(signal);
+                show(version, signal);
             }
             narrator.tell("stopping");
         } finally {
@@ -102,9 +107,9 @@ final class QuickstartSession {
                                 + "  kill -9 a redis-server to see a failover; Ctrl-C stops everything"));
     }
 
-    private void show(StopSignal signal) {
+    private void show(long since, StopSignal signal) {
         if (!LiveView.open(cluster.client(), narrator, signal)) {
-            new ChangeLines(cluster.client(), narrator).follow(signal);
+            new ChangeLines(cluster.client(), narrator).follow(since, signal);
         }
     }
 

@@ -97,7 +97,7 @@ class QuickstartIT {
                                 .asInt())
                         .isEqualTo(port);
             });
-            assertThat(quickstart.output()).contains("PRIMARY_CRASHED");
+            quickstart.awaitOutput("PRIMARY_CRASHED");
         }
     }
 
