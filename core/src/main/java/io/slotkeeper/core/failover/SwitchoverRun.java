@@ -19,7 +19,8 @@ import java.util.OptionalLong;
  * <pre>
  * RAISING    order BumpEpoch to the candidate       done, or in vain for 3 s → PAUSING; no answer → abort
  * PAUSING    order PauseWrites to the old primary   done → PROMOTING from its offset; else, or if the candidate holds
- *                                                   another history, whose offsets mean nothing → undo
+ *                                                   another history, whose offsets mean nothing, or the primary has
+ *                                                   restarted → undo
  * PROMOTING  order Promote to the candidate         done → RESUMING; not done → undo; unknown → CHECKING; while its agent is
  *                                                   bound by a promise to a primary before → again, as long as there is time
  * RESUMING   order ResumeWrites once it is replica  ended → activate; the candidate's process is gone and the old primary has
@@ -53,6 +54,9 @@ final class SwitchoverRun extends PromotionRun {
 
     private final Leases leases;
     private final long timeoutMillis;
+    /** The old primary's process when this began: one that comes after it may have started with older data. */
+    private final String formerRun;
+
     private boolean raising;
     private boolean checking;
     private boolean ordering;
@@ -69,6 +73,7 @@ final class SwitchoverRun extends PromotionRun {
         super(context, election, times);
         this.leases = leases;
         this.timeoutMillis = timeoutMillis;
+        this.formerRun = context.sight(former).runId();
     }
 
     @Override
@@ -142,6 +147,10 @@ final class SwitchoverRun extends PromotionRun {
         Optional<String> history = historyOf(outcome);
         if (history.isEmpty() || !history.equals(context.sight(candidate).view().map(NodeView::replicationId))) {
             undo(AbortCode.HISTORY_CHANGED, "wait until it has synced, then try again");
+            return;
+        }
+        if (!context.sight(former).runId().equals(formerRun)) {
+            undo(AbortCode.HISTORY_CHANGED, "the primary has restarted; try again");
             return;
         }
         if (!leases.mayOrder(candidate)) {

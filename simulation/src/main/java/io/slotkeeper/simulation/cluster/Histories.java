@@ -294,7 +294,8 @@ public final class Histories implements FakeRedisCluster.Listener {
         String shard = shardOf(replica);
         Write promised = last.get(shard);
         Write held = Write.common(replica.data, promised);
-        if (serves(primary) && isAsNew(primary, replica) && !Write.holds(primary.data, held)) {
+        boolean untold = serves(primary) ? isAsNew(primary, replica) : diedBeforeItsNote(replica, primary);
+        if (untold && !Write.holds(primary.data, held)) {
             last.put(shard, primary.data);
             return;
         }
@@ -317,6 +318,14 @@ public final class Histories implements FakeRedisCluster.Listener {
     /** Written between the same two notes: that is not told apart (docs/design/data.md). */
     private static boolean isAsNew(FakeNode one, FakeNode other) {
         return one.lineage.last().isPresent() && one.lineage.last().equals(other.lineage.last());
+    }
+
+    /** A primary that dies before it has noted its election counts as older than the one before it (docs/design/data.md). */
+    private boolean diedBeforeItsNote(FakeNode successor, FakeNode former) {
+        return serves(successor)
+                && !successor.elected
+                && successor.lineage.last().isPresent()
+                && former.lineage.covers(successor.lineage);
     }
 
     private boolean serves(FakeNode node) {

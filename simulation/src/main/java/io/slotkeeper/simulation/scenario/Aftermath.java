@@ -43,6 +43,10 @@ final class Aftermath {
 
     private static final long SETTLED_NANOS = 300_000_000;
 
+    /** A shard may serve with these, although it is still open whose data counts. */
+    private static final Set<String> UNSETTLED =
+            Set.of(AnalysisCode.PRIMARY_RESTARTED_EMPTY.name(), AnalysisCode.SPLIT_CLAIM.name());
+
     private final FakeCluster cluster;
     private final FakeRaft raft;
     private long ledSinceNanos = Long.MAX_VALUE;
@@ -266,14 +270,13 @@ final class Aftermath {
                         + cluster.consensus().state().operations());
     }
 
-    /** A primary that lacks what a replica holds may serve, and is about to be replaced. */
     private boolean isInOrder(ClusterOverview status) {
         return hasChosenData(status.text())
                 && hasMendedLinks(status.text())
                 && status.ready()
                 && status.shards().stream()
                         .flatMap(shard -> shard.findings().stream())
-                        .noneMatch(finding -> finding.code().equals(AnalysisCode.PRIMARY_RESTARTED_EMPTY.name()))
+                        .noneMatch(finding -> UNSETTLED.contains(finding.code()))
                 && SlotFaults.isSettled(cluster);
     }
 

@@ -35,7 +35,7 @@ class SimulatorTest {
 
     /** Each of them once broke an invariant, and does so without its remedy for as long as its run stays the same. */
     @ParameterizedTest
-    @ValueSource(longs = {17_663, 18_288, 62_149, 91_694, 113_358, 121_649, 522_522, 530_977, 643_784})
+    @ValueSource(longs = {17_663, 18_288, 62_149, 91_694, 113_358, 121_649, 522_522, 530_977, 643_784, 693_429})
     void rareSeedsViolateNothing(long seed) {
         assertThat(withDataFaults.run(seed).violation()).isEmpty();
     }
@@ -90,6 +90,6 @@ class SimulatorTest {
         }
         System.out.println(flaw + " is found by seed " + seed);
         String explanation = flawed.explain(seed);
-        assertThat(explanation).contains("seed " + seed + " violates", "FAULT", "VIOLATED");
+        assertThat(explanation).contains("seed " + seed + " violates", " faults:", "VIOLATED");
     }
 }
