@@ -23,6 +23,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -234,7 +235,7 @@ abstract class PromotionRun {
         view.nodes().filter(node -> !node.id().equals(candidate.id())).forEach(node -> {
             long claim = node.view().map(NodeView::configEpoch).orElse(0L);
             boolean shared = context.configEpochs().isShared(view, node)
-                    || (node.id().equals(former.id()) && isServedWith(claim));
+                    || (node.id().equals(former.id()) && (isServedWith(claim) || mayBeTaken(node, claim)));
             boolean unknown = takesSlots
                     || node.view().isEmpty()
                     || context.configEpochs().mayHaveRisen(node.id());
@@ -256,6 +257,13 @@ abstract class PromotionRun {
                 .map(other -> context.sight(other.primary()))
                 .anyMatch(primary -> primary.isUpAs(NodeRole.PRIMARY)
                         && primary.view().orElseThrow().configEpoch() == epoch);
+    }
+
+    /** The candidate of another shard may end with the config epoch of a former primary that still runs, as long as that is the highest. */
+    private boolean mayBeTaken(NodeSight old, long epoch) {
+        return !old.isGone()
+                && context.state().elections().size() > 1
+                && context.configEpochs().highestClaim(context.now()).equals(OptionalLong.of(epoch));
     }
 
     void activate() {

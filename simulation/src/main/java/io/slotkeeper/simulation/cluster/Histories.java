@@ -294,8 +294,8 @@ public final class Histories implements FakeRedisCluster.Listener {
         String shard = shardOf(replica);
         Write promised = last.get(shard);
         Write held = Write.common(replica.data, promised);
-        boolean untold = serves(primary) ? isAsNew(primary, replica) : diedBeforeItsNote(replica, primary);
-        if (untold && !Write.holds(primary.data, held)) {
+        boolean givenUp = serves(primary) ? isAsNew(primary, replica) : losesToFormer(replica, primary);
+        if (givenUp && !Write.holds(primary.data, held)) {
             last.put(shard, primary.data);
             return;
         }
@@ -320,12 +320,12 @@ public final class Histories implements FakeRedisCluster.Listener {
         return one.lineage.last().isPresent() && one.lineage.last().equals(other.lineage.last());
     }
 
-    /** A primary that dies before it has noted its election counts as older than the one before it (docs/design/data.md). */
-    private boolean diedBeforeItsNote(FakeNode successor, FakeNode former) {
+    /** A primary that has restarted loses to the one before it if it died before it had noted its election, or holds far less (docs/design/data.md). */
+    private boolean losesToFormer(FakeNode successor, FakeNode former) {
+        boolean unnoted = successor.lineage.last().isPresent() && former.lineage.covers(successor.lineage);
         return serves(successor)
                 && !successor.elected
-                && successor.lineage.last().isPresent()
-                && former.lineage.covers(successor.lineage);
+                && (unnoted || number(former.data) > FAR_MORE * number(successor.data));
     }
 
     private boolean serves(FakeNode node) {

@@ -256,6 +256,7 @@ final class Aftermath {
                     // An order that was late may have ended one of them only now.
                     cluster.redis().nodes().forEach(this::startIfDown);
                     resumeOperations();
+                    takeDrainsBack();
                     return raft.isLed()
                             && isInOrder(cluster.leader()
                                     .loop()

@@ -40,6 +40,12 @@ class SimulatorTest {
         assertThat(withDataFaults.run(seed).violation()).isEmpty();
     }
 
+    /** Two shards get new primaries at once, and one of these has the config epoch of the other shard's former one. */
+    @Test
+    void aFormerPrimaryDoesNotWinByTheEpochOfAnotherShardsCandidate() {
+        assertThat(simulator.run(58_853).violation()).isEmpty();
+    }
+
     @Test
     void freshSeedsViolateNothing() {
         System.out.println("seeds from " + BASE + " on; the same again: -Dslotkeeper.seed=" + BASE);
