@@ -28,6 +28,9 @@ public final class FakeNode {
     /** Nodes that it knows at an address where they are no more. */
     public final Set<NodeId> lost = new HashSet<>();
 
+    /** Whom its process has forgotten, from Redis 7.2 on, and until when it refuses to be introduced to them. */
+    final Map<NodeId, Long> bannedUntilNanos = new HashMap<>();
+
     public boolean up = true;
     /** Another server has got its address: those that know it know none of it. */
     public boolean usurped;

@@ -30,6 +30,8 @@ public final class FakeRedisCluster {
 
     private static final long NO_WRITES_AFTER_START_NANOS = 2_000_000_000L;
 
+    private static final long BAN_NANOS = 60_000_000_000L;
+
     private final VirtualTime time;
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final Map<NodeId, FakeNode> nodes = new HashMap<>();
@@ -231,6 +233,7 @@ public final class FakeRedisCluster {
         node.elected = false;
         node.pausedUntilNanos = Long.MIN_VALUE;
         node.untold = Optional.empty();
+        node.bannedUntilNanos.clear();
         node.startedNanos = time.nanos();
         node.starts++;
         node.runId = "run-" + node.port + "-" + node.starts;
@@ -277,7 +280,10 @@ public final class FakeRedisCluster {
             all.stream()
                     .filter(n -> n.up && n.known.contains(node.id))
                     .filter(n -> !n.id.equals(other) && !n.primary.equals(Optional.of(other)))
-                    .forEach(n -> n.known.remove(other));
+                    .forEach(n -> {
+                        n.known.remove(other);
+                        n.bannedUntilNanos.put(other, time.nanos() + BAN_NANOS);
+                    });
         }
         return forgets;
     }
@@ -285,11 +291,17 @@ public final class FakeRedisCluster {
     void meet(FakeNode a, NodeId other) {
         FakeNode b = nodes.get(other);
         if (b != null && b.up) {
-            a.known.add(b.id);
-            b.known.add(a.id);
+            introduce(a, b);
+            introduce(b, a);
             a.lost.remove(b.id);
             b.lost.remove(a.id);
             gossip.soon();
+        }
+    }
+
+    private void introduce(FakeNode node, FakeNode other) {
+        if (node.bannedUntilNanos.getOrDefault(other.id, Long.MIN_VALUE) <= time.nanos()) {
+            node.known.add(other.id);
         }
     }
 
