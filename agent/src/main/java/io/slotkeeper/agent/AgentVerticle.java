@@ -72,7 +72,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         options.serving().identity().ifPresent(own -> own.measure(registry));
         node = new NodeWatch(vertx, options, settings, this);
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
-        guard = new LeaseGuard(vertx, options.serving(), node, settings, data::isOlder);
+        guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
         heartbeats = new HeartbeatSender(

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -151,6 +152,61 @@ class AgentIT {
             assertThat(promoted.text()).isEmpty();
             assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
             harness.awaitView(0, view -> view.role() == NodeRole.REPLICA);
+        }
+    }
+
+    /** It has heard that its primary follows another node, and not that it has taken over since. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaOfAReplicaTakesTheSlotsOfItsShard(RedisBinary binary) {
+        Assumptions.assumeFalse(binary.isValkey(), "Valkey lets no replica follow a replica");
+        try (AgentHarness harness = AgentHarness.of(binary, 3)) {
+            harness.formPair();
+            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitView(1, view -> view.knownNodes() == 3);
+            harness.done(1, new Order.Follow(harness.id(2)));
+            harness.awaitView(2, view -> view.viewDigest() == harness.view(0).viewDigest());
+            harness.done(2, new Order.Follow(harness.id(0)));
+            try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
+                Awaitility.await().until(() -> replica.clusterNodes().stream()
+                        .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
+            }
+            harness.done(1, new Order.Report());
+            assertThat(harness.view(1).primary()).contains(harness.id(2));
+
+            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+
+            assertThat(promoted.text()).isEmpty();
+            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aPrimaryFeedsNobodyForAsLongAsItIsFenced(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 2);
+                RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
+            harness.formPair();
+            harness.done(0, new Order.Fence());
+            Awaitility.await().until(() -> primary.config("repl-diskless-sync-delay"), "999999997"::equals);
+
+            harness.redis.server(1).restartEmpty();
+            Awaitility.await()
+                    .until(() ->
+                            primary.command("INFO", "replication").toString().contains("wait_bgsave"));
+            assertThat(harness.done(0, new Order.Report())
+                            .report()
+                            .view()
+                            .orElseThrow()
+                            .syncHeld())
+                    .as("it is not taken for one that has restarted")
+                    .isFalse();
+
+            primary.command("CONFIG", "SET", "min-replicas-to-write", "0");
+            Awaitility.await()
+                    .until(() ->
+                            primary.command("INFO", "replication").toString().contains("state=online"));
+            assertThat(primary.config("repl-diskless-sync-delay")).isEqualTo("0");
         }
     }
 

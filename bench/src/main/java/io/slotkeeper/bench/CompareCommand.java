@@ -6,6 +6,7 @@ import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.simulation.comparison.Comparison;
 import io.slotkeeper.simulation.comparison.Comparisons;
 import io.slotkeeper.testkit.RedisBinary;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Holds the nodes of the simulator against real servers: random schedules of writes, dumps, kills, restarts,"
                         + " promotions and broken links, after each step of which both must be in the same state. Stops at the"
-                        + " first difference, prints the shortest schedule that was found to show one, and ends with exit code 1.")
+                        + " first difference that is there every time, prints the shortest schedule that was found to show one, and ends with exit code 1.")
 final class CompareCommand implements Callable<Integer> {
     private static final int PROGRESS_EVERY = 50;
 
@@ -60,17 +61,22 @@ final class CompareCommand implements Callable<Integer> {
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
         RedisBinary binary = redis.binary();
-        Optional<Comparison.Difference> difference = run(terminal, binary);
+        Comparisons comparisons = new Comparisons(binary);
+        Optional<Comparison.Difference> difference = run(terminal, comparisons);
+        List<Comparison.Difference> races = comparisons.races();
+        races.forEach(
+                race -> terminal.line("a race, which the servers ended as the simulator does in another run: " + race));
         terminal.line(difference
                 .map(Object::toString)
-                .orElse("the simulator's nodes did what Redis " + binary.version() + " did in " + seeds
-                        + " schedules"));
+                .orElse("the simulator's nodes did what " + (binary.isValkey() ? "Valkey " : "Redis ")
+                        + binary.version() + " did in " + seeds + " schedules"
+                        + (races.isEmpty() ? "" : "; in " + races.size() + " of them not every time")));
         return (difference.isEmpty() ? ExitCode.OK : ExitCode.FAILED).code();
     }
 
-    private Optional<Comparison.Difference> run(Terminal terminal, RedisBinary binary) {
+    private Optional<Comparison.Difference> run(Terminal terminal, Comparisons comparisons) {
         try {
-            return new Comparisons(binary).run(from, seeds, clusters, done -> {
+            return comparisons.run(from, seeds, clusters, done -> {
                 if (done % PROGRESS_EVERY == 0) {
                     terminal.message(done + " of " + seeds + " schedules");
                 }

@@ -101,6 +101,11 @@ public record RedisBinary(Path path, String version, Origin origin) {
         return new RedisBinary(file, RedisVersionProbe.read(file), Origin.EMBEDDED);
     }
 
+    /** Whether it is Valkey, under whatever name. */
+    public boolean isValkey() {
+        return RedisVersionProbe.isValkey(path);
+    }
+
     /** Whether it was built with TLS. */
     public boolean hasTls() {
         return RedisVersionProbe.hasTls(path);

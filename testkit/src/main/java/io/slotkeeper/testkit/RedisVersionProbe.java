@@ -28,6 +28,10 @@ final class RedisVersionProbe {
         return matcher.group(1);
     }
 
+    static boolean isValkey(Path binary) {
+        return outputOf(binary, "--version").startsWith("Valkey");
+    }
+
     /** Whether it knows a setting for TLS; the other one is refused by every server, so that it ends at once. */
     static boolean hasTls(Path binary) {
         return !outputOf(binary, "--tls-port", "0", "--maxmemory", "none").contains("'tls-port");

@@ -174,6 +174,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      */
     private List<Request> takeOverRequests(Order.Promote order) {
         List<Request> requests = new ArrayList<>(List.of(TAKEOVER));
+        requests.addAll(SlotCommands.inParts("DELSLOTS", ofUpperPrimary().intersect(order.slots())));
         requests.addAll(SlotCommands.inParts("ADDSLOTS", unowned(order)));
         order.marks().forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
@@ -243,7 +244,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     }
 
     /**
-     * Slots of the shard that are nobody's, as far as a replica knows: it has heard that the former primary gave them up, and not yet that
+     * Slots of the shard that are nobody's, as far as a replica knows, or {@link #ofUpperPrimary}: it has heard that the former primary gave them up, and not yet that
      * its own primary took them. A takeover brings only what that one is known to own.
      */
     private SlotSet unowned(Order.Promote order) {
@@ -253,6 +254,16 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 .flatMap(view -> node.clusterNodes());
         return nodes.map(known ->
                         known.lines().stream().map(ClusterNodeLine::slots).reduce(order.slots(), SlotSet::minus))
+                .orElse(SlotSet.empty())
+                .union(ofUpperPrimary().intersect(order.slots()));
+    }
+
+    /** Where it last heard of its primary as a replica: the slots of that one's primary. */
+    private SlotSet ofUpperPrimary() {
+        return followed()
+                .flatMap(ClusterNodeLine::primary)
+                .flatMap(upper -> node.clusterNodes().flatMap(nodes -> nodes.node(upper)))
+                .map(ClusterNodeLine::slots)
                 .orElse(SlotSet.empty());
     }
 
@@ -266,12 +277,12 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
 
     /** What it would own if it were promoted now. */
     private SlotSet claimed() {
-        return node.state()
-                .view()
-                .flatMap(NodeView::primary)
-                .flatMap(primary -> node.clusterNodes().flatMap(nodes -> nodes.node(primary)))
-                .map(ClusterNodeLine::slots)
-                .orElse(SlotSet.empty());
+        return followed().map(ClusterNodeLine::slots).orElse(SlotSet.empty());
+    }
+
+    private Optional<ClusterNodeLine> followed() {
+        return node.state().view().flatMap(NodeView::primary).flatMap(primary -> node.clusterNodes()
+                .flatMap(nodes -> nodes.node(primary)));
     }
 
     private static Future<Outcome> promised(String objection) {

@@ -11,6 +11,7 @@ import io.slotkeeper.agent.process.CpuLimitWatch;
 import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
@@ -37,7 +38,6 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,7 @@ public final class LeaseGuard implements Guardian {
     private final Vertx vertx;
     private final NodeWatch node;
     private final NodeSettings settings;
-    private final Predicate<String> isOlder;
+    private final DataMemory data;
     private final Endorsements endorsements;
     private final CpuLimitWatch cpuLimit;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
@@ -77,14 +77,12 @@ public final class LeaseGuard implements Guardian {
      * Guards nothing before {@link #start}.
      *
      * @param serving where other agents reach this one
-     * @param isOlder whether the process with a run id holds less than the one before it did
      */
-    public LeaseGuard(
-            Vertx vertx, AgentEndpoints serving, NodeWatch node, NodeSettings settings, Predicate<String> isOlder) {
+    public LeaseGuard(Vertx vertx, AgentEndpoints serving, NodeWatch node, NodeSettings settings, DataMemory data) {
         this.vertx = vertx;
         this.node = node;
         this.settings = settings;
-        this.isOlder = isOlder;
+        this.data = data;
         this.endorsements = new Endorsements(vertx, serving);
         this.cpuLimit = new CpuLimitWatch(vertx, this::tell);
     }
@@ -142,7 +140,7 @@ public final class LeaseGuard implements Guardian {
 
     private void seen(NodeView view) {
         boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
-        boolean lacksData = view.keys() == 0 || isOlder.test(view.runId());
+        boolean lacksData = view.keys() == 0 || data.isOlder(view.runId());
         step(new LeaseEvent.NodeSeen(view.id(), view.runId(), primary, view.fenced(), lacksData));
     }
 
@@ -160,7 +158,7 @@ public final class LeaseGuard implements Guardian {
     }
 
     private EndorseReply answer(EndorseRequest request) {
-        EndorseReply reply = promises.answer(request, node.state().view(), System.nanoTime());
+        EndorseReply reply = promises.answer(request, node.state().view(), data.notedElection(), System.nanoTime());
         LOG.debug("Asked to endorse {}: {} {}", request.primary(), reply.promised(), reply.text());
         return reply;
     }
@@ -301,8 +299,7 @@ public final class LeaseGuard implements Guardian {
     }
 
     private void ask(LeaseEffect.Ask ask, Endorser endorser) {
-        EndorseRequest request =
-                new EndorseRequest(ask.round(), endorser.node(), ask.primary(), ask.runId(), ask.timing());
+        EndorseRequest request = ask.request(endorser, keeper.isFenced(), data);
         endorsements
                 .ask(endorser, request)
                 .onSuccess(reply -> step(new LeaseEvent.Answered(reply.round(), reply.node(), reply.promised())))

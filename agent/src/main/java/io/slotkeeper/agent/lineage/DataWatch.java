@@ -85,9 +85,9 @@ public final class DataWatch {
         memory.newest().ifPresent(listener);
     }
 
-    /** See {@link DataMemory#isOlder}. */
-    public boolean isOlder(String runId) {
-        return memory.isOlder(runId);
+    /** What is known of the node's data. */
+    public DataMemory memory() {
+        return memory;
     }
 
     private void lookInTime(NodeView view) {

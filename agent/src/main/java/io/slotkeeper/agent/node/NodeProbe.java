@@ -228,8 +228,9 @@ public final class NodeProbe {
         settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
         config = NodeConfig.of(told);
         asRequired = NodeConfig.areAsRequired(told);
-        // Any delay that nobody would choose to collect replicas counts, whoever set it.
-        syncHeld = config.syncDelaySeconds() >= HELD_SECONDS;
+        // Any delay that nobody would choose to collect replicas counts, whoever set it; but that of a fence ends with
+        // the fence.
+        syncHeld = config.syncDelaySeconds() >= HELD_SECONDS && config.syncDelaySeconds() != NodeConfig.DELAY_OF_FENCED;
         feedsAtOnce = !config.disklessSync()
                 || !told.getOrDefault(NodeSettings.SYNC_AT_ONCE, "0").equals("0");
     }

@@ -60,6 +60,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final AgentTiming timing;
     private final NodeConnection connection;
     private final NodeProbe probe;
+    private final FencedCopies fencedCopies = new FencedCopies(this::run);
     private final NodeProcess osProcess;
     private final Listener listener;
     private final Deque<Long> openProbes = new ArrayDeque<>();
@@ -196,6 +197,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         osProcess.answered();
         if (outcome.complete()) {
             view = probe.view();
+            if (probeReplies.size() == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
+                view.ifPresent(fencedCopies::seen);
+            }
         }
         notice(outcome.problem());
         listener.stateRead();

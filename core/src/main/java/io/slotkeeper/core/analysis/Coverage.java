@@ -64,6 +64,11 @@ public enum Coverage {
     /** A link that broke so long before the primary's new process began broke because the former one had ended. */
     private static final long RESTART_SECONDS = 15;
 
+    /** Whether people have to choose. */
+    boolean isUndecided() {
+        return this == APART || this == UNKNOWN;
+    }
+
     /** Compares a primary with one of its replicas; both have reported. */
     public static Coverage of(NodeSight primary, NodeSight replica) {
         NodeView mine = primary.view().orElseThrow();
@@ -97,6 +102,27 @@ public enum Coverage {
             return byLineage(primary, replica, line.get(), other.get());
         }
         return oneDump ? APART : byGuess(primary, replica);
+    }
+
+    /**
+     * The same for a node that has not restarted, and that the primary of the map has begun to follow: one that is fenced, and was elected before
+     * that one, has won by gossip alone.
+     */
+    public static Coverage ofWinner(NodeSight winner, NodeSight primary) {
+        if (winner.view().filter(NodeView::fenced).isEmpty()) {
+            return ALL;
+        }
+        if (isAwaited(winner, primary)) {
+            return AWAITED;
+        }
+        return newestElection(winner) < newestElection(primary) ? LESS : ALL;
+    }
+
+    private static long newestElection(NodeSight node) {
+        return node.data()
+                .flatMap(DataReport::lineage)
+                .map(Lineage::newestElection)
+                .orElse(0L);
     }
 
     /** A former primary that comes back from an old dump may have more keys than there are by now. */

@@ -23,10 +23,11 @@ public final class Evidence {
      * The primary answers but has lost its data, while a replica holds data that was never written under the primary's
      * present replication history. A primary emptied by FLUSHALL keeps its history, so its replicas share it. One that has
      * just started, and so holds back copies, may have taken a few writes before anybody looked; or it has started from old data: see
-     * {@link Coverage}.
+     * {@link Coverage}. A shard without slots has nothing to lose.
      */
     public static boolean restartedEmpty(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
+                && !view.shard().slots().isEmpty()
                 && view.anyReplica(replica -> holdsCopiesBack(view)
                         ? hasMore(view, replica)
                         : holdsLostData(replica, view.primary().view().orElseThrow()));
@@ -85,11 +86,7 @@ public final class Evidence {
 
     /** Whether nobody can tell which of the two has the data that counts. */
     static boolean isUndecided(NodeSight primary, NodeSight replica) {
-        if (!replica.isUpAs(NodeRole.REPLICA)) {
-            return false;
-        }
-        Coverage coverage = Coverage.of(primary, replica);
-        return coverage == Coverage.APART || coverage == Coverage.UNKNOWN;
+        return replica.isUpAs(NodeRole.REPLICA) && Coverage.of(primary, replica).isUndecided();
     }
 
     /** A replica has received nothing for a while, although its primary is up. */
@@ -175,12 +172,28 @@ public final class Evidence {
         return keys / FAR_MORE_KEYS > served && !covers(view.primary(), node);
     }
 
-    /** It was the primary, owns no slot any more, and would delete those keys to follow the present one: only people can say that it may. */
+    /** It was the primary, and can follow the present one only by deleting keys which that one may lack: only people can say that it may. */
     public static boolean clingsToKeys(ShardView view, NodeSight node) {
         return node.isUpAs(NodeRole.PRIMARY)
-                && node.view().filter(v -> v.slots().isEmpty()).isPresent()
                 && view.primary().isUpAs(NodeRole.PRIMARY)
-                && holdsFarMore(view, node);
+                && (claims(view, node)
+                        ? outranksWithOtherData(view.primary(), node)
+                        : node.view().filter(v -> v.slots().isEmpty()).isPresent()
+                                && (holdsFarMore(view, node) || mayLack(view.primary(), node)));
+    }
+
+    private static boolean mayLack(NodeSight primary, NodeSight node) {
+        return primary.view().filter(NodeView::isUnproven).isPresent()
+                && (Coverage.of(primary, node).isUndecided() || Coverage.of(primary, node) == Coverage.LESS);
+    }
+
+    /** Were the two introduced, gossip would demote the primary; and nobody can tell whose data counts. */
+    private static boolean outranksWithOtherData(NodeSight primary, NodeSight former) {
+        NodeView serving = primary.view().orElseThrow();
+        return serving.isUnproven()
+                && former.view().orElseThrow().configEpoch() >= serving.configEpoch()
+                && haveSameSlots(former, primary)
+                && Coverage.of(primary, former).isUndecided();
     }
 
     static boolean wrongPrimary(ShardView view) {

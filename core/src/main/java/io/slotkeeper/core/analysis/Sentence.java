@@ -130,12 +130,16 @@ final class Sentence {
                 + view.primary().name() + " and does not."
                 + view.replicas().stream()
                         .filter(replica -> Evidence.clingsToKeys(view, replica))
-                        .map(replica -> clingsToKeys(view, replica.node().agent()))
+                        .map(replica -> clingsToKeys(view, replica))
                         .collect(Collectors.joining());
     }
 
-    private static String clingsToKeys(ShardView view, String agent) {
-        return " " + agent + " holds far more keys than the primary, and would delete them: `slotkeeper failover "
+    private static String clingsToKeys(ShardView view, NodeSight former) {
+        String agent = former.node().agent();
+        String holds = Evidence.holdsFarMore(view, former)
+                ? " holds far more keys than the primary"
+                : " may hold writes that the primary lacks";
+        return " " + agent + holds + ", and would delete them: `slotkeeper failover "
                 + view.shard().id() + " --to " + view.primary().node().agent()
                 + "` lets it; `slotkeeper remove-replica " + agent + "` takes it out with its keys.";
     }

@@ -142,12 +142,12 @@ public final class Failovers {
 
     /**
      * Whoever was promoted by hand has the data. A former primary that came back while its successor had no newer claim has won by gossip alone,
-     * and would have all of them copy what it started with.
+     * and would have all of them copy what it started with; or, if it has run all the time, what it held when it was fenced.
      */
     private void follow(ShardView view, NodeSight successor) {
         Coverage coverage = successor.view().filter(NodeView::isUnproven).isPresent()
                 ? Coverage.of(successor, view.primary())
-                : Coverage.ALL;
+                : Coverage.ofWinner(successor, view.primary());
         if (coverage == Coverage.LESS) {
             elect(
                     view,

@@ -175,7 +175,7 @@ public final class Promotions {
                 });
     }
 
-    /** Former primaries without slots: none of them copies another node as long as it holds keys. */
+    /** Former primaries that gossip will not demote: none of them copies another node as long as it holds keys. */
     private void giveUpKeys(Shard shard, long epoch) {
         ShardView view = context.view(shard);
         view.replicas().stream()

@@ -13,6 +13,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
@@ -192,8 +193,9 @@ final class RequestChecks {
                 Map.of(),
                 context.notPromotable(),
                 request.kind() == ElectionKind.FAILOVER && (!view.primary().isUp() || isUndecided(view)));
-        Function<NodeSight, Optional<String>> linked =
-                replica -> request.kind() == ElectionKind.SWITCHOVER ? unlinked(view, replica) : Optional.empty();
+        Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
+                ? unlinked(view, replica).or(() -> forgotten(view, replica))
+                : Optional.empty();
         Optional<NodeSight> wanted = request.to().flatMap(to -> view.replicas().stream()
                 .filter(r -> r.id().hex().equals(to) || r.node().agent().equals(to))
                 .findFirst());
@@ -226,6 +228,23 @@ final class RequestChecks {
                         .filter(WriteObstacle::replicaHelps)
                         .map(obstacle -> "it would refuse its clients: " + obstacle.text() + "; " + obstacle.remedy())
                 : Optional.of("its link to the primary is not up; wait until it has caught up");
+    }
+
+    /** The primary would not hear of such a successor, and from Redis 7.2 on nobody would: clients would be sent to a node that is fenced. */
+    private Optional<String> forgotten(ShardView view, NodeSight replica) {
+        int known = view.primary().view().map(NodeView::knownNodes).orElse(0);
+        boolean unknown = replica.view().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
+        return unknown
+                ? Optional.of("its primary may have forgotten it; they are introduced within a minute")
+                : Optional.empty();
+    }
+
+    private long nodesThatAreUp() {
+        return context.state().map().shards().stream()
+                .filter(shard -> shard.state() != ShardState.LOST)
+                .flatMap(Shard::nodes)
+                .filter(node -> context.sight(node).isUp())
+                .count();
     }
 
     private static Checked accepted(ShardView view, NodeSight candidate) {

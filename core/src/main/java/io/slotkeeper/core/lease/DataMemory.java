@@ -97,6 +97,16 @@ public final class DataMemory {
                 .isPresent();
     }
 
+    /** The newest election after which the node's data counted, noted in it or not. */
+    public long newestElection() {
+        return Math.max(Math.max(election, outlived), notedElection());
+    }
+
+    /** The same, as far as the data says so itself. */
+    public long notedElection() {
+        return newest.flatMap(DataReport::lineage).map(Lineage::newestElection).orElse(0L);
+    }
+
     /** What was told last. */
     public Optional<DataReport> newest() {
         return newest;

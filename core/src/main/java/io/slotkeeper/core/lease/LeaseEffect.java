@@ -1,16 +1,24 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.Endorser;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
+import java.util.Optional;
 
 /** What the agent has to do to keep its node within its rights. */
 public sealed interface LeaseEffect {
     /** Ask all of them for an endorsement of this process; every answer is a {@link LeaseEvent.Answered}. */
     record Ask(long round, List<Endorser> endorsers, NodeId primary, String runId, LeaseTiming timing)
-            implements LeaseEffect {}
+            implements LeaseEffect {
+        /** The question to one of them. */
+        public EndorseRequest request(Endorser endorser, boolean fenced, DataMemory data) {
+            Optional<Long> election = fenced ? Optional.of(data.newestElection()) : Optional.empty();
+            return new EndorseRequest(round, endorser.node(), primary, runId, timing, election);
+        }
+    }
 
     /** Make the node refuse writes; the end is a {@link LeaseEvent.FenceEnded}. */
     record Fence() implements LeaseEffect {}

@@ -15,7 +15,8 @@ import java.util.Optional;
  * Belongs to one agent.
  *
  * <pre>
- * asked to endorse   promises, unless its node follows another primary or none, or it was ordered to promote lately
+ * asked to endorse   promises, unless its node follows another primary or none, holds data of a later election than
+ *                    the asking one's, or it was ordered to promote lately
  * asked to promote   objects while a promise to another process than the order's harmless one lasts, and in the beginning,
  *                    when it may have forgotten a promise; from the order on it endorses nobody for as long
  * </pre>
@@ -41,9 +42,13 @@ public final class Promises {
      * Answers a question.
      *
      * @param view what the node last said
+     * @param election {@link DataMemory#notedElection()}
      */
-    public EndorseReply answer(EndorseRequest request, Optional<NodeView> view, long now) {
-        String obstacle = obstacle(request, view, now);
+    public EndorseReply answer(EndorseRequest request, Optional<NodeView> view, long election, long now) {
+        boolean replaced =
+                request.election().filter(theirs -> theirs < election).isPresent()
+                        && view.filter(NodeView::linkUp).isEmpty();
+        String obstacle = replaced ? "the node holds data of a later primary" : obstacle(request, view, now);
         if (obstacle.isEmpty()) {
             untilByRun.values().removeIf(until -> now - until >= 0);
             untilByRun.put(request.runId(), now + request.timing().harmlessAfterNanos());

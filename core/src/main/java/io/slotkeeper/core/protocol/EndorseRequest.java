@@ -1,7 +1,9 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.codec.Addition;
 import io.slotkeeper.core.map.NodeId;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * "Promise to refuse any promotion for a while": from a primary's agent to a replica's.
@@ -11,8 +13,16 @@ import java.util.Objects;
  * @param primary the node that wants to go on
  * @param runId its process
  * @param timing how long the promise is to last: {@link LeaseTiming#elsewhereNanos()} after the request was read
+ * @param election {@link Rank} of the newest election after which its data counted. Only one that is fenced says it: no other can have been
+ *     replaced, and the agents of earlier releases cannot read it
  */
-public record EndorseRequest(long round, NodeId node, NodeId primary, String runId, LeaseTiming timing) {
+public record EndorseRequest(
+        long round,
+        NodeId node,
+        NodeId primary,
+        String runId,
+        LeaseTiming timing,
+        @Addition Optional<Long> election) {
     private static final int FORMAT = 1;
 
     public EndorseRequest {
@@ -20,6 +30,12 @@ public record EndorseRequest(long round, NodeId node, NodeId primary, String run
         Objects.requireNonNull(primary);
         Objects.requireNonNull(runId);
         Objects.requireNonNull(timing);
+        Objects.requireNonNull(election);
+    }
+
+    /** Of a primary that serves. */
+    public EndorseRequest(long round, NodeId node, NodeId primary, String runId, LeaseTiming timing) {
+        this(round, node, primary, runId, timing, Optional.empty());
     }
 
     public byte[] encode() {

@@ -109,9 +109,14 @@ public record Lineage(List<Point> points, long outlived) {
     }
 
     private boolean isOfLaterPrimary(Lineage other) {
-        long mine = Math.max(outlived, election());
-        long theirs = Math.max(other.outlived, other.election());
+        long mine = newestElection();
+        long theirs = other.newestElection();
         return mine > theirs || (mine == theirs && outlived > other.outlived);
+    }
+
+    /** The newest after which this data counted: that of its primary, or one which that has outlived. */
+    public long newestElection() {
+        return Math.max(outlived, election());
     }
 
     /** With which the newest data was written. */

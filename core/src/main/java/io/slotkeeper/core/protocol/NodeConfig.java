@@ -35,6 +35,9 @@ public record NodeConfig(
      */
     public static final int DELAY_OF_ELECTED = 999_999_998;
 
+    /** {@code repl-diskless-sync-delay} of a primary for as long as it is fenced, unless it holds back copies anyway. */
+    public static final int DELAY_OF_FENCED = 999_999_997;
+
     /** What Redis must not do by itself while Slotkeeper is in charge. */
     public static final Map<String, String> REQUIRED = Map.of(
             "cluster-replica-no-failover", "yes",

@@ -48,6 +48,8 @@ import java.util.function.Predicate;
  * FORGET        it knows more nodes than the map names, or has no      forget the others
  *               connection to one that the map does not name, for a while
  * FOLLOW        a replica of the map follows another node, or none        follow the primary
+ * MEET_PRIMARY  that has failed, and it knows fewer nodes than the map    meet the primary
+ *               names
  * ALLOW_SYNC    the primary of the map holds copies back, without need    allow them
  * UNFENCE       it is fenced, and holds the role that the map gives it;   lift the fence
  *               no primary that lacks what a replica holds
@@ -99,7 +101,7 @@ enum RepairRule {
             "did not know its successor, which may have lost data that it holds",
             "they were introduced to each other",
             RepairRule::holdsWhatSuccessorMayLack,
-            c -> new Order.Meet(List.of(Endpoint.of(c.shard().primary().node())))),
+            RepairRule::meetPrimary),
     BUMP_EPOCH(
             "EPOCH_COLLISION",
             "had no newer claim than a former primary",
@@ -138,6 +140,12 @@ enum RepairRule {
             "it follows it now",
             RepairRule::followsWrongly,
             c -> new Order.Follow(c.shard().primary().id())),
+    MEET_PRIMARY(
+            "NODE_MISSING",
+            "did not know the primary of its shard",
+            "it was introduced to it",
+            RepairRule::mayNotKnowPrimary,
+            RepairRule::meetPrimary),
     ALLOW_SYNC(
             "SYNC_HELD",
             "held back copies without need",
@@ -254,6 +262,18 @@ enum RepairRule {
         return new Order.Meet(c.nodesToMeet().map(Endpoint::of).toList());
     }
 
+    private static Order meetPrimary(RepairCase c) {
+        return new Order.Meet(List.of(Endpoint.of(c.shard().primary().node())));
+    }
+
+    /** Numbers do not tell whom it lacks: it may know as many as it is to meet, and a former primary among them. */
+    private static boolean mayNotKnowPrimary(RepairCase c) {
+        return c.reportsRole(NodeRole.REPLICA)
+                && mayNotHear(c)
+                && followsWrongly(c)
+                && c.servingPrimary().isPresent();
+    }
+
     private static boolean hasLostPeers(RepairCase c) {
         return !c.isForming()
                 && !c.reported().looseEnds().lostPeers().isEmpty()
@@ -305,19 +325,20 @@ enum RepairRule {
      */
     private static boolean mayHaveLost(RepairCase c, NodeView serving) {
         return serving.isUnproven()
-                && serving.slots().equals(c.reported().slots())
+                && (serving.slots().equals(c.reported().slots())
+                        || c.reported().slots().isEmpty())
                 && Coverage.of(c.shard().primary(), c.sight()) != Coverage.ALL;
     }
 
-    /** Whoever has the newer claim then goes on as the primary: only the one of the map may, while it takes writes. */
+    /** Whoever has the newer claim then goes on as the primary: only the one of the map may, unless it is to be replaced anyway. */
     private static boolean holdsWhatSuccessorMayLack(RepairCase c) {
         return c.reported().fenced()
                 && Evidence.claims(c.shard(), c.sight())
                 && c.servingPrimary()
                         .filter(serving -> mayHaveLost(c, serving)
                                 && Coverage.of(c.shard().primary(), c.sight()) != Coverage.AWAITED)
-                        .filter(serving -> serving.fenced()
-                                || serving.configEpoch() > c.reported().configEpoch())
+                        .filter(serving -> serving.configEpoch() > c.reported().configEpoch()
+                                || Coverage.of(c.shard().primary(), c.sight()) == Coverage.LESS)
                         .filter(serving ->
                                 Math.min(serving.knownNodes(), c.reported().knownNodes()) < c.expectedNodes())
                         .isPresent();

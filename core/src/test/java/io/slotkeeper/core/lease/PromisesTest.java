@@ -2,6 +2,7 @@ package io.slotkeeper.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.EndorseReply;
 import io.slotkeeper.core.protocol.EndorseRequest;
@@ -74,13 +75,28 @@ class PromisesTest {
         assertThat(objection("", 10_001)).isEmpty();
     }
 
+    @Test
+    void aFencedPrimaryIsNotEndorsedByALaterOneThatHasYetToCopyIt() {
+        NodeView linked = Views.following(2, 1, true, true);
+        NodeView waiting = Views.following(2, 1, false, false);
+
+        assertThat(answerFenced(2, waiting, 3).text()).contains("later primary");
+        assertThat(answerFenced(3, waiting, 3).promised()).isTrue();
+        assertThat(answerFenced(2, linked, 3).promised()).isTrue();
+    }
+
+    private EndorseReply answerFenced(long theirs, NodeView view, long own) {
+        EndorseRequest request = new EndorseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs));
+        return promises.answer(EndorseRequest.decode(request.encode()), Optional.of(view), own, 0);
+    }
+
     private EndorseReply endorse(String run, long millis) {
         return answer(run, Optional.of(Samples.replicaView(2, 1)), millis);
     }
 
     private EndorseReply answer(String run, Optional<NodeView> view, long millis) {
         return promises.answer(
-                new EndorseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, millis * 1_000_000);
+                new EndorseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, 0, millis * 1_000_000);
     }
 
     private Optional<String> objection(String harmlessRun, long millis) {

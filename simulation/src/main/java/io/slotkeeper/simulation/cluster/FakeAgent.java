@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.detect.ReportRhythm;
+import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandGuard;
@@ -100,7 +101,11 @@ public final class FakeAgent {
 
     /** Whether its node's process has come back with less than the one before it held. */
     boolean lacksData(NodeView view) {
-        return view.keys() == 0 || data.isOlder(view.runId());
+        return view.keys() == 0 || dataMemory().isOlder(view.runId());
+    }
+
+    DataMemory dataMemory() {
+        return data.memory();
     }
 
     FakeGuard guard() {

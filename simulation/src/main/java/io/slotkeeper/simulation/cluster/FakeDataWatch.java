@@ -26,8 +26,8 @@ final class FakeDataWatch {
         this.agent = agent;
     }
 
-    boolean isOlder(String runId) {
-        return memory.isOlder(runId);
+    DataMemory memory() {
+        return memory;
     }
 
     void ordered(GuardedOrder command) {

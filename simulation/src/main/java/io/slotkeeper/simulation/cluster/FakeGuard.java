@@ -189,8 +189,7 @@ final class FakeGuard {
     }
 
     private void ask(LeaseEffect.Ask ask, Endorser endorser) {
-        EndorseRequest request =
-                new EndorseRequest(ask.round(), endorser.node(), ask.primary(), ask.runId(), ask.timing());
+        EndorseRequest request = ask.request(endorser, keeper.isFenced(), agent.dataMemory());
         cluster.agentBeside(endorser.node()).ifPresent(other -> cluster.network()
                 .send(
                         agent.name(),
@@ -200,7 +199,8 @@ final class FakeGuard {
 
     /** Another agent asks. */
     void answer(EndorseRequest request, FakeGuard asker) {
-        EndorseReply reply = promises.answer(request, agent.lastView(), agent.clockNanos());
+        EndorseReply reply =
+                promises.answer(request, agent.lastView(), agent.dataMemory().notedElection(), agent.clockNanos());
         cluster.trace(() -> agent.name() + " asked by " + asker.agent.name() + " to endorse " + request.runId() + ": "
                 + reply.promised());
         if (reply.promised()) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * Does the same to servers and to the nodes of the simulator. After each step, the servers must get to where the simulator says they
- * get, and stay there.
+ * get, and stay there. Where a race between messages decides, it must be where the simulator gets with one of their orders.
  */
 public final class Comparison {
     private static final long FORM_NANOS = 15_000_000_000L;
@@ -21,6 +21,7 @@ public final class Comparison {
     private static final long STILL_NANOS = 1_200_000_000L;
 
     private final RedisBinary binary;
+    private final Release release;
 
     /**
      * Where the two are not the same.
@@ -47,25 +48,24 @@ public final class Comparison {
     /** With servers of this binary. */
     public Comparison(RedisBinary binary) {
         this.binary = binary;
+        this.release = binary.isValkey() ? Release.VALKEY : Release.of(binary.version());
     }
 
     /** Takes the steps of a schedule. Blocks for some seconds. */
     public Optional<Difference> run(Schedule schedule) {
-        try (Nodes simulated = new SimulatorNodes(schedule.layout(), Release.of(binary.version()));
-                Nodes real = RealNodes.start(binary, schedule.layout())) {
-            return new Run(schedule, simulated, real).run();
+        try (Nodes real = RealNodes.start(binary, schedule.layout())) {
+            return new Run(schedule, new Replay(schedule.layout(), release), real).run();
         }
     }
 
     /** One schedule with both. */
     private static final class Run {
         private final Schedule schedule;
-        private final Nodes simulated;
         private final Nodes real;
-        private final ShortNames simulatedNames = new ShortNames();
         private final ShortNames realNames = new ShortNames();
+        private Replay simulated;
 
-        Run(Schedule schedule, Nodes simulated, Nodes real) {
+        Run(Schedule schedule, Replay simulated, Nodes real) {
             this.schedule = schedule;
             this.simulated = simulated;
             this.real = real;
@@ -80,7 +80,7 @@ public final class Comparison {
         }
 
         private Optional<Difference> take(int number, Step step) {
-            boolean expected = simulated.take(step, number);
+            boolean expected = simulated.take(step);
             long end = System.nanoTime() + LONGEST_NANOS;
             boolean done = real.take(step, number);
             // A server that has just started refuses for a while what it does later.
@@ -99,19 +99,20 @@ public final class Comparison {
 
         /** The servers get there in time. */
         private Optional<Difference> settle(int number, long nanos) {
-            List<Optional<ServerState>> states = simulated.look();
-            List<String> expected = simulatedNames.describe(states);
-            simulatedNames.remember(states);
             long end = System.nanoTime() + nanos;
             while (true) {
                 List<Optional<ServerState>> seen = real.look();
                 List<String> described = realNames.describe(seen);
-                if (described.equals(expected)) {
+                boolean over = System.nanoTime() - end > 0;
+                if (over && !described.equals(simulated.state())) {
+                    simulated = simulated.raced(described).orElse(simulated);
+                }
+                if (described.equals(simulated.state())) {
                     realNames.remember(seen);
                     return Optional.empty();
                 }
-                if (System.nanoTime() - end > 0) {
-                    return Optional.of(new Difference(schedule, number, expected, described));
+                if (over) {
+                    return Optional.of(new Difference(schedule, number, simulated.state(), described));
                 }
                 LockSupport.parkNanos(POLL_NANOS);
             }

@@ -5,6 +5,7 @@ import io.slotkeeper.testkit.RedisBinary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,14 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /** The schedules of many seeds, several at a time: most of the time they wait for servers. */
 public final class Comparisons {
     private static final int MOST_RUNS = 40;
+    private static final int REPEATS = 3;
     private static final long LONGEST_NANOS = 120_000_000_000L;
 
     private final Comparison comparison;
     private final AtomicReference<Comparison.Difference> found = new AtomicReference<>();
+    private final List<Comparison.Difference> races = new CopyOnWriteArrayList<>();
 
     /** With servers of this binary. */
     public Comparisons(RedisBinary binary) {
@@ -28,7 +32,7 @@ public final class Comparisons {
     }
 
     /**
-     * Takes the seeds of a range until one shows a difference.
+     * Takes the seeds of a range until one shows a difference, and does so in {@value #REPEATS} more runs.
      *
      * @param atOnce how many clusters run side by side
      * @param done hears how many are done, from any thread
@@ -47,9 +51,7 @@ public final class Comparisons {
                     for (long seed = next.getAndIncrement();
                             seed < from + count && found.get() == null;
                             seed = next.getAndIncrement()) {
-                        comparison
-                                .run(Schedule.of(seed))
-                                .ifPresent(difference -> found.compareAndSet(null, difference));
+                        comparison.run(Schedule.of(seed)).ifPresent(this::repeat);
                         done.accept(finished.incrementAndGet());
                     }
                 }));
@@ -65,6 +67,20 @@ public final class Comparisons {
             workers.awaitTermination(1, TimeUnit.MINUTES);
         }
         return Optional.ofNullable(found.get()).map(this::shortest);
+    }
+
+    /** Servers that are given one schedule do not always end alike: what they did besides that which the simulator does. */
+    public List<Comparison.Difference> races() {
+        return List.copyOf(races);
+    }
+
+    private void repeat(Comparison.Difference difference) {
+        if (IntStream.range(0, REPEATS)
+                .anyMatch(run -> comparison.run(difference.schedule()).isEmpty())) {
+            races.add(difference);
+        } else {
+            found.compareAndSet(null, difference);
+        }
     }
 
     private Comparison.Difference shortest(Comparison.Difference first) {

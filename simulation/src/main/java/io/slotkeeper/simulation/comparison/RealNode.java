@@ -71,7 +71,8 @@ final class RealNode {
         probe.command("CONFIG", "SET", KEY_DELAY, stalled ? LONG_MICROS : "0");
         probe.command("CONFIG", "SET", "repl-diskless-sync-delay", held ? LONG_SECONDS : "0");
         if (!stalled && probe.info("rdb_bgsave_in_progress").equals("1")) {
-            // The process that sends the copy keeps its delay.
+            // The process that sends the copy keeps its delay, and before Redis 7.2 the replicas' connections open.
+            ProcessHandle.of(server.pid()).ifPresent(own -> own.children().forEach(ProcessHandle::destroyForcibly));
             probe.command("CLIENT", "KILL", "TYPE", "replica");
         }
     }

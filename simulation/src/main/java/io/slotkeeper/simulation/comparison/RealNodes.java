@@ -171,8 +171,10 @@ final class RealNodes implements Nodes {
     }
 
     private String known(ListedNode view) {
-        boolean runs = nodes.get(numbers.get(view.id())).condition() == NodeAction.Condition.RUNNING;
-        return (view.linkUp() || view.myself() ? "" : "?") + (runs && !view.primary() ? "r" : "");
+        NodeAction.Condition condition = nodes.get(numbers.get(view.id())).condition();
+        // A link to a stopped node is made anew from time to time.
+        boolean linked = view.linkUp() || view.myself() || condition == NodeAction.Condition.STOPPED;
+        return (linked ? "" : "?") + (condition == NodeAction.Condition.RUNNING && !view.primary() ? "r" : "");
     }
 
     private List<Integer> owners(List<ListedNode> views) {

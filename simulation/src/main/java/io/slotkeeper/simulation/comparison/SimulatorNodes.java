@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The nodes of the simulator. After each step enough time passes for everything that comes of it. */
 final class SimulatorNodes implements Nodes {
-    private static final long SETTLE_MILLIS = 5000;
+    /** All steps of a schedule take less than the minute for which a node stays forgotten, as with servers. */
+    private static final long SETTLE_MILLIS = 3000;
 
     private final Layout layout;
     private final SimulatedNodes nodes;
@@ -31,6 +33,11 @@ final class SimulatorNodes implements Nodes {
                 layout.appendOnly(),
                 release);
         nodes.run(SETTLE_MILLIS);
+    }
+
+    /** From now on these replicas, and no others, hear a demoted primary before its successor. */
+    void hearPrimaryFirst(Set<Integer> replicas) {
+        IntStream.range(0, layout.nodes()).forEach(node -> nodes.hearsPrimaryFirst(node, replicas.contains(node)));
     }
 
     @Override
@@ -105,7 +112,9 @@ final class SimulatorNodes implements Nodes {
         node.known().stream().map(nodes::numberOf).forEach(other -> known.put(other, known(nodes.node(other))));
         return Optional.of(new ServerState(
                 node.primary().map(nodes::numberOf).map(OptionalInt::of).orElse(OptionalInt.empty()),
-                new ServerState.Replicas(nodes.linkedTo(number), nodes.waitingFor(number)),
+                node.role() == NodeRole.PRIMARY
+                        ? new ServerState.Replicas(nodes.linkedTo(number), nodes.waitingFor(number))
+                        : new ServerState.Replicas(0, 0),
                 new ServerState.Link(node.isLinked(), node.isSynced(), node.isCopying()),
                 new ServerState.History(node.runId(), node.replicationId(), node.formerReplicationId(), node.offset()),
                 nodes.keys(number),

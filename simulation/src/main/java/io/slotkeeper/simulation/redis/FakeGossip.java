@@ -24,19 +24,29 @@ final class FakeGossip {
     private final Map<NodeId, FakeNode> nodes;
     private final List<FakeNode> all;
     private final FakeReplication replication;
+    private final FakeNodeTables tables;
+    private Release release = Release.REDIS_7_0;
     private FakeRedisCluster.Listener listener = new FakeRedisCluster.Listener() {};
+
+    private record Claim(FakeNode owner, SlotSet slots) {}
 
     FakeGossip(
             VirtualTime time,
             BiPredicate<FakeNode, FakeNode> connected,
             Map<NodeId, FakeNode> nodes,
             List<FakeNode> all,
-            FakeReplication replication) {
+            FakeReplication replication,
+            FakeNodeTables tables) {
         this.time = time;
         this.connected = connected;
         this.nodes = nodes;
         this.all = all;
         this.replication = replication;
+        this.tables = tables;
+    }
+
+    void release(Release other) {
+        release = other;
     }
 
     void listen(FakeRedisCluster.Listener other) {
@@ -110,15 +120,31 @@ final class FakeGossip {
         }
         for (FakeNode loser : all) {
             if (loser.up && !loser.hung && loser.role == NodeRole.PRIMARY && !loser.slots.isEmpty()) {
-                Optional<FakeNode> winner = strongerClaim(loser.slots, loser.configEpoch, loser);
+                Optional<Claim> winner = strongerClaim(loser.slots, loser.configEpoch, loser);
                 while (winner.isPresent()) {
                     demote(loser, winner.get());
                     winner = strongerClaim(loser.slots, loser.configEpoch, loser);
                 }
             }
         }
-        all.stream().filter(n -> n.up && !n.hung).forEach(this::followTheSlots);
-        all.stream().filter(n -> n.up && !n.hung).forEach(this::hearOfPrimary);
+        for (FakeNode node : all) {
+            if (node.up && !node.hung && !(node.hearsPrimaryFirst && isSubReplica(node))) {
+                followTheSlots(node);
+            }
+        }
+        for (FakeNode node : all) {
+            if (node.up && !node.hung) {
+                hearOfPrimary(node);
+            }
+        }
+        // Last: nodes that have just been introduced hear each other before a third one parts them.
+        for (FakeNode sender : all) {
+            if (!sender.bannedUntilNanos.isEmpty()) {
+                all.stream()
+                        .filter(node -> node.up && !node.hung && hears(node, sender))
+                        .forEach(node -> tables.hearBans(node, sender));
+            }
+        }
         replication.replicate();
     }
 
@@ -128,11 +154,12 @@ final class FakeGossip {
         }
         for (FakeNode other : all) {
             if (hears(node, other)) {
-                long heard = told(other);
-                node.heardEpochs.put(other.id, heard);
+                long heard = other.role == NodeRole.PRIMARY ? told(other) : NodeViews.claimedEpoch(other);
+                node.heardEpochs.merge(other.id, heard, Math::max);
                 long current = untold(other).map(FakeNode.Untold::currentEpoch).orElse(other.currentEpoch);
                 node.currentEpoch = Math.max(node.currentEpoch, Math.max(current, heard));
                 settleCollision(node, other);
+                tables.hear(node, other);
             }
         }
     }
@@ -157,18 +184,41 @@ final class FakeGossip {
         }
     }
 
-    private Optional<FakeNode> strongerClaim(SlotSet slots, long configEpoch, FakeNode listener) {
+    private Optional<Claim> strongerClaim(SlotSet slots, long configEpoch, FakeNode listener) {
         for (FakeNode n : all) {
             boolean stronger = n.role == NodeRole.PRIMARY && told(n) > configEpoch;
             if (stronger && hears(listener, n) && n.slots.intersects(slots)) {
-                return Optional.of(n);
+                return Optional.of(new Claim(n, n.slots));
+            }
+        }
+        return correction(slots, configEpoch, listener);
+    }
+
+    /**
+     * {@code UPDATE}: whoever hears a claim that is older than one it knows tells its sender of that one. It counts where the sender knows the
+     * owner, and has not heard of that config epoch of his.
+     */
+    private Optional<Claim> correction(SlotSet slots, long configEpoch, FakeNode listener) {
+        for (FakeNode owner : all) {
+            if (owner == listener || hears(listener, owner) || !listener.known.contains(owner.id)) {
+                continue;
+            }
+            for (FakeNode third : all) {
+                long epoch = third.heardEpoch(owner.id);
+                SlotSet claimed = third.heardSlots.getOrDefault(owner.id, SlotSet.empty());
+                boolean news = epoch > Math.max(configEpoch, listener.heardEpoch(owner.id));
+                if (news && claimed.intersects(slots) && hears(listener, third) && hears(third, listener)) {
+                    listener.heardEpochs.put(owner.id, epoch);
+                    tables.noteClaim(listener, owner.id, claimed);
+                    return Optional.of(new Claim(owner, claimed));
+                }
             }
         }
         return Optional.empty();
     }
 
-    private void demote(FakeNode loser, FakeNode winner) {
-        listener.lostSlots(loser, winner);
+    private void demote(FakeNode loser, Claim winner) {
+        listener.lostSlots(loser, winner.owner);
         boolean tookOver = winner.slots.containsAll(loser.slots) && winner.slots.size() == loser.slots.size();
         loser.own(loser.slots.minus(winner.slots));
         if (loser.slots.isEmpty() && !tookOver) {
@@ -176,7 +226,7 @@ final class FakeGossip {
             loser.keys = 0;
             loser.data = null;
         } else if (loser.slots.isEmpty()) {
-            loser.follow(winner.id);
+            loser.follow(winner.owner.id);
         }
     }
 
@@ -185,12 +235,13 @@ final class FakeGossip {
         FakeNode old = replica.primary.isPresent() ? nodes.get(replica.primary.get()) : null;
         if (replica.role == NodeRole.REPLICA && old != null) {
             SlotSet left = slotsOfPrimary(replica);
-            Optional<FakeNode> winner = strongerClaim(left, old.configEpoch, replica);
+            Optional<Claim> winner = strongerClaim(left, old.configEpoch, replica);
             while (winner.isPresent()) {
                 left = left.minus(winner.get().slots);
                 replica.primarySlots = left;
                 if (left.isEmpty()) {
-                    replica.follow(winner.get().id);
+                    replica.follow(winner.get().owner.id);
+                    replica.primarySlots = winner.get().slots;
                     return;
                 }
                 winner = strongerClaim(left, old.configEpoch, replica);
@@ -209,8 +260,22 @@ final class FakeGossip {
         // Nobody hears of slots that a primary has given up: only that others have them, or that it is a replica now.
         if (heard && (!primary.slots.isEmpty() || primary.role == NodeRole.REPLICA)) {
             replica.primarySlots = primary.slots;
+            replica.followsReplica = primary.role == NodeRole.REPLICA;
             followTheSlots(replica);
         }
+        if (release.mendsSubReplicas() && isSubReplica(replica)) {
+            nodes.get(replica.primary.orElseThrow())
+                    .primary
+                    .map(nodes::get)
+                    .filter(top -> hears(replica, top) && !top.slots.isEmpty())
+                    .ifPresent(top -> replica.follow(top.id));
+        }
+    }
+
+    /** Whether it hears from its primary that this one is a replica. */
+    private boolean isSubReplica(FakeNode node) {
+        FakeNode primary = node.primary.isPresent() ? nodes.get(node.primary.get()) : null;
+        return primary != null && primary.role == NodeRole.REPLICA && hears(node, primary);
     }
 
     void afterStart() {

@@ -28,7 +28,7 @@ public final class FakeNode {
     /** Nodes that it knows at an address where they are no more. */
     public final Set<NodeId> lost = new HashSet<>();
 
-    /** Whom its process has forgotten, from Redis 7.2 on, and until when it refuses to be introduced to them. */
+    /** Whom its process has forgotten, and until when gossip does not bring them back. */
     final Map<NodeId, Long> bannedUntilNanos = new HashMap<>();
 
     public boolean up = true;
@@ -55,6 +55,12 @@ public final class FakeNode {
     /** Replica: what it believes its primary to own; null while it was told nothing. */
     public SlotSet primarySlots;
 
+    /** Replica: its primary was a replica when it last heard it. */
+    boolean followsReplica;
+
+    /** Replica: that its primary is demoted it hears from that one, before it hears the successor. */
+    public boolean hearsPrimaryFirst;
+
     /** What it has not heard, on Redis 6.2. */
     public Optional<FormerOwner> formerOwner = Optional.empty();
 
@@ -70,6 +76,8 @@ public final class FakeNode {
     public long configEpoch;
     /** What others last said their config epochs are. */
     final Map<NodeId, Long> heardEpochs = new HashMap<>();
+    /** What it takes others for the owners of. */
+    final Map<NodeId, SlotSet> heardSlots = new HashMap<>();
     /** The highest config epoch it has heard of. */
     public long currentEpoch;
     /** What others take its epochs for, while it has newer ones. */
@@ -104,7 +112,7 @@ public final class FakeNode {
     public final FakeDisk disk = new FakeDisk();
 
     public boolean linkUp;
-    /** The process of the primary that it is linked to, how often that had been promoted, and the number of the link. */
+    /** The process of the primary that it is linked to, how often that had dropped its replicas, and the number of the link. */
     public String linkedTo = "";
 
     int linkedAs;
@@ -112,8 +120,8 @@ public final class FakeNode {
     private long linkLostNanos = Long.MIN_VALUE;
 
     int links;
-    /** How often it has become a primary. */
-    int promotions;
+    /** How often it has dropped its replicas, because its history changed. */
+    int drops;
     /** Replica: its primary holds back the copy that it needs. */
     boolean waiting;
     /** Replica: it is receiving a full copy. */
@@ -197,6 +205,11 @@ public final class FakeNode {
         lineage = Lineage.NONE;
         lost.clear();
         known.retainAll(Set.of(id));
+        heardSlots.clear();
+    }
+
+    long heardEpoch(NodeId other) {
+        return heardEpochs.getOrDefault(other, 0L);
     }
 
     /** It gets no processor from now on, until then. */
@@ -346,6 +359,11 @@ public final class FakeNode {
         lineage = file.lineage();
     }
 
+    /** Its agent sees to it that a fenced one does. */
+    boolean holdsCopiesBack() {
+        return syncHeld || fenced;
+    }
+
     boolean hasBacklog() {
         return backlogFrom != FakeReplication.NO_BACKLOG;
     }
@@ -398,6 +416,7 @@ public final class FakeNode {
         disconnect();
         if (!primary.equals(Optional.of(other))) {
             primarySlots = null;
+            followsReplica = false;
         }
         if (role == NodeRole.PRIMARY) {
             // It asks for what comes after its own history.

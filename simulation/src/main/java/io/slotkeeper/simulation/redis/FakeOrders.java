@@ -54,7 +54,7 @@ public final class FakeOrders {
             case SETTLE_SLOTS -> done(() -> settle((SlotOrder.SettleSlots) order, node, time));
             case COUNT_KEYS -> Result.DONE;
             case CLOSE_SLOTS -> close((SlotOrder.CloseSlots) order, node);
-            case FORGET -> done(() -> node.known.retainAll(((Order.Forget) order).members()));
+            case FORGET -> done(() -> forget((Order.Forget) order, node, redis));
             case RETIRE -> retire(node);
             case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS ->
                 throw new IllegalArgumentException("agents carry " + order + " out by themselves");
@@ -66,6 +66,13 @@ public final class FakeOrders {
         if (node.id.equals(order.target()) && !node.slots.containsAll(order.slots())) {
             node.refuse(order.slots(), time.nanos());
         }
+    }
+
+    private static void forget(Order.Forget order, FakeNode node, FakeRedisCluster redis) {
+        node.known.stream()
+                .filter(other -> !order.members().contains(other))
+                .toList()
+                .forEach(other -> redis.forget(node, other));
     }
 
     private static Result take(SlotOrder.TakeSlots order, FakeNode node, FakeRedisCluster redis) {
@@ -170,6 +177,10 @@ public final class FakeOrders {
         }
         if (redis.slotsOfPrimary(node).intersects(order.others())) {
             return Result.FAILED;
+        }
+        if (node.followsReplica) {
+            // Its agent adds the slots that the takeover does not bring.
+            node.primarySlots = order.slots();
         }
         node.elected = true;
         redis.takeOver(node, order.formers());

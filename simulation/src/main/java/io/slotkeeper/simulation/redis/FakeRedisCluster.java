@@ -2,10 +2,8 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.FormerPrimary;
-import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Redundancy;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.ArrayList;
@@ -30,8 +28,6 @@ public final class FakeRedisCluster {
 
     private static final long NO_WRITES_AFTER_START_NANOS = 2_000_000_000L;
 
-    private static final long BAN_NANOS = 60_000_000_000L;
-
     private final VirtualTime time;
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final Map<NodeId, FakeNode> nodes = new HashMap<>();
@@ -41,12 +37,12 @@ public final class FakeRedisCluster {
     private final List<FakeNode> readable = Collections.unmodifiableList(all);
 
     private final FakeReplication replication;
+    private final FakeNodeTables tables;
     private final FakeGossip gossip;
-    private final ViewDigests digests = new ViewDigests();
+    private final NodeViews views;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean fencesLeak;
-    private boolean linksLookUp;
     private boolean startsMayLose;
     private Release release = Release.REDIS_7_0;
     private boolean forgetsFormer = true;
@@ -76,7 +72,9 @@ public final class FakeRedisCluster {
         this.time = time;
         this.connected = connected;
         this.replication = new FakeReplication(time, connected, nodes, all);
-        this.gossip = new FakeGossip(time, connected, nodes, all, replication);
+        this.tables = new FakeNodeTables(time, all);
+        this.gossip = new FakeGossip(time, connected, nodes, all, replication, tables);
+        this.views = new NodeViews(connected, all);
     }
 
     public void add(FakeNode node) {
@@ -113,13 +111,15 @@ public final class FakeRedisCluster {
 
     /** A mistake: a replica that cannot log in is said to be linked. */
     public void hideBrokenLinks() {
-        linksLookUp = true;
+        views.hideBrokenLinks();
     }
 
     /** What kind of servers they are. */
     public void release(Release other) {
         release = other;
         replication.release(other);
+        tables.release(other);
+        gossip.release(other);
     }
 
     /** From now on replicas receive what is written so much later. */
@@ -242,8 +242,8 @@ public final class FakeRedisCluster {
             node.disk.clear(node);
         }
         if (node.role == NodeRole.REPLICA) {
-            // Its file names its primary's.
-            node.configEpoch = claimedEpoch(node);
+            // Its file names its primary's, which later servers pass over.
+            node.configEpoch = release == Release.REDIS_6_2 ? NodeViews.claimedEpoch(node) : 0;
         }
         replication.load(node);
         if (empty || !Write.holds(node.data, held)) {
@@ -273,35 +273,20 @@ public final class FakeRedisCluster {
     }
 
     /** {@code CLUSTER FORGET}. Returns whether the node does it. */
-    boolean forget(FakeNode node, NodeId other) {
-        boolean forgets =
-                !node.id.equals(other) && !node.primary.equals(Optional.of(other)) && node.known.remove(other);
-        if (forgets && release.isAtLeast(Release.REDIS_7_2)) {
-            all.stream()
-                    .filter(n -> n.up && n.known.contains(node.id))
-                    .filter(n -> !n.id.equals(other) && !n.primary.equals(Optional.of(other)))
-                    .forEach(n -> {
-                        n.known.remove(other);
-                        n.bannedUntilNanos.put(other, time.nanos() + BAN_NANOS);
-                    });
-        }
-        return forgets;
+    public boolean forget(FakeNode node, NodeId other) {
+        return tables.forget(node, other);
     }
 
-    void meet(FakeNode a, NodeId other) {
-        FakeNode b = nodes.get(other);
-        if (b != null && b.up) {
-            introduce(a, b);
-            introduce(b, a);
-            a.lost.remove(b.id);
-            b.lost.remove(a.id);
+    /** As if a minute had passed since anybody was forgotten. */
+    public void endBans() {
+        all.forEach(node -> node.bannedUntilNanos.clear());
+    }
+
+    void meet(FakeNode node, NodeId id) {
+        FakeNode other = nodes.get(id);
+        if (other != null && other.up) {
+            tables.meet(node, other);
             gossip.soon();
-        }
-    }
-
-    private void introduce(FakeNode node, FakeNode other) {
-        if (node.bannedUntilNanos.getOrDefault(other.id, Long.MIN_VALUE) <= time.nanos()) {
-            node.known.add(other.id);
         }
     }
 
@@ -313,9 +298,21 @@ public final class FakeRedisCluster {
         if (!node.known.contains(other) || node.id.equals(other) || refused) {
             return false;
         }
-        node.follow(other);
+        if (isOfOtherShard(node, primary)) {
+            replication.changeShard(node);
+        }
+        if (release != Release.VALKEY || !node.follows(primary)) {
+            node.follow(other);
+        }
         replication.replicate();
         return true;
+    }
+
+    private boolean isOfOtherShard(FakeNode node, FakeNode primary) {
+        return node.role == NodeRole.REPLICA
+                && !slotsOfPrimary(node).isEmpty()
+                && !primary.slots.isEmpty()
+                && !slotsOfPrimary(node).intersects(primary.slots);
     }
 
     /**
@@ -324,26 +321,27 @@ public final class FakeRedisCluster {
      */
     public void takeOver(FakeNode replica, List<FormerPrimary> formers) {
         NodeId before = replica.primary.orElseThrow();
-        if (forgetsFormer) {
-            formers.stream()
-                    .filter(other -> isUnheard(replica, other))
-                    .forEach(other -> replica.known.remove(other.node()));
-        }
+        List<FormerPrimary> unheard =
+                formers.stream().filter(other -> isUnheard(replica, other)).toList();
         takeOver(replica);
-        if (forgetsFormer && replica.heardEpochs.getOrDefault(before, 0L) >= replica.configEpoch) {
-            forget(replica, before);
+        if (forgetsFormer) {
+            unheard.forEach(other -> forget(replica, other.node()));
+            if (replica.heardEpoch(before) >= replica.configEpoch) {
+                forget(replica, before);
+            }
         }
     }
 
     private boolean isUnheard(FakeNode replica, FormerPrimary former) {
         return !replica.primary.equals(Optional.of(former.node()))
-                || replica.heardEpochs.getOrDefault(former.node(), 0L) < former.configEpoch();
+                || replica.heardEpoch(former.node()) < former.configEpoch();
     }
 
     /** {@code CLUSTER FAILOVER TAKEOVER}. It counts on from the epochs that it has heard of. */
     public void takeOver(FakeNode replica) {
         FakeNode former = nodes.get(replica.primary.orElseThrow());
         replica.own(slotsOfPrimary(replica));
+        replica.heardSlots.replaceAll((owner, slots) -> slots.minus(replica.slots));
         replica.role = NodeRole.PRIMARY;
         replica.primary = Optional.empty();
         bumpEpoch(replica);
@@ -419,61 +417,6 @@ public final class FakeRedisCluster {
 
     public NodeView view(FakeNode node) {
         replication.replicate();
-        return new NodeView(
-                node.id,
-                node.runId,
-                "7.0.15",
-                node.role,
-                node.primary,
-                node.replicationId,
-                node.offset,
-                node.linkUp || (linksLookUp && node.lockedOut),
-                node.isSynced(),
-                node.keys,
-                claimedEpoch(node),
-                node.slots,
-                digests.of(node, all),
-                known(node),
-                looseEnds(node),
-                digests.isOk(node, all),
-                node.fenced,
-                node.syncHeld,
-                node.configured && node.config.isAsRequired(),
-                node.toldConfig(),
-                new Redundancy(node.required, inTime(node)),
-                node.resumed());
-    }
-
-    /** Who a node thinks owns a slot. */
-    Optional<NodeId> ownerOf(int slot, FakeNode viewer) {
-        return digests.owner(slot, viewer, all);
-    }
-
-    /** A replica names the epoch of its primary, as it has heard it, and nobody sees its own. */
-    private static long claimedEpoch(FakeNode node) {
-        return node.primary
-                .map(primary -> node.heardEpochs.getOrDefault(primary, 0L))
-                .orElse(node.configEpoch);
-    }
-
-    /** Those without an address do not count. */
-    private int known(FakeNode node) {
-        int usurped = 0;
-        for (FakeNode other : all) {
-            usurped += other.usurped && node.known.contains(other.id) ? 1 : 0;
-        }
-        return node.known.size() - usurped;
-    }
-
-    private LooseEnds looseEnds(FakeNode node) {
-        List<NodeId> lost = List.of();
-        for (FakeNode other : all) {
-            boolean isLost = !other.up || node.lost.contains(other.id) || !connected.test(node, other);
-            if (isLost && node.known.contains(other.id)) {
-                lost = lost.isEmpty() ? new ArrayList<>() : lost;
-                lost.add(other.id);
-            }
-        }
-        return lost.isEmpty() && node.openSlots.isEmpty() ? LooseEnds.NONE : new LooseEnds(node.openSlots, lost);
+        return views.of(node, inTime(node));
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.BiPredicate;
  * backlog                             a new history: nobody can go on with what was before
  * promotion                           a new history after the old one
  * a primary becomes a replica         it asks to go on with its own history
+ * a replica of a replica              is let in while that one is linked, and dropped when its history changes
  * </pre>
  */
 final class FakeReplication {
@@ -98,7 +99,17 @@ final class FakeReplication {
     void promote(FakeNode node) {
         beginHistory(node, node.replicationId);
         node.loseLink();
-        node.promotions++;
+        node.drops++;
+    }
+
+    /** A replica is about to follow the primary of another shard. */
+    void changeShard(FakeNode replica) {
+        if (release == Release.REDIS_8) {
+            replica.load(DataFile.NOTHING);
+        } else if (release == Release.VALKEY) {
+            replica.mayGoOn = false;
+            replica.offset = 0;
+        }
     }
 
     void wrote(FakeNode node, long bytes) {
@@ -120,13 +131,13 @@ final class FakeReplication {
     }
 
     private void replicate(FakeNode replica, FakeNode primary) {
-        if (primary == null || !primary.up || primary.role != NodeRole.PRIMARY) {
+        if (primary == null || !primary.up) {
             replica.disconnect();
             return;
         }
         if (!isConnected(replica, primary)) {
             replica.disconnect();
-            if (replica.lockedOut) {
+            if (replica.lockedOut || (primary.role == NodeRole.REPLICA && !primary.linkUp)) {
                 return;
             }
             connect(replica, primary);
@@ -157,16 +168,16 @@ final class FakeReplication {
         return replica.linkUp && isConnected(replica, primary);
     }
 
-    private static boolean isConnected(FakeNode replica, FakeNode primary) {
+    static boolean isConnected(FakeNode replica, FakeNode primary) {
         return (replica.linkUp || replica.waiting || replica.copying)
                 && replica.follows(primary)
                 && replica.linkedTo.equals(primary.runId)
-                && replica.linkedAs == primary.promotions;
+                && replica.linkedAs == primary.drops;
     }
 
     private void connect(FakeNode replica, FakeNode primary) {
         replica.linkedTo = primary.runId;
-        replica.linkedAs = primary.promotions;
+        replica.linkedAs = primary.drops;
         replica.links++;
         replica.streaming = false;
         if (primary.backlogFrom == NO_BACKLOG) {
@@ -184,7 +195,7 @@ final class FakeReplication {
     /** A replica that waits for a full copy gets it now, or begins to, unless copies are held back. */
     private boolean hasCopied(FakeNode replica, FakeNode primary) {
         if (primary.copiesStall && primary.data != null) {
-            if (replica.waiting && !primary.syncHeld && !isCopying(primary)) {
+            if (replica.waiting && !primary.holdsCopiesBack() && !isCopying(primary)) {
                 // What it had to go on with is given up; what it holds stays until the copy is there.
                 replica.waiting = false;
                 replica.copying = true;
@@ -194,7 +205,7 @@ final class FakeReplication {
             }
             return false;
         }
-        if (replica.waiting && primary.syncHeld) {
+        if (replica.waiting && primary.holdsCopiesBack()) {
             return false;
         }
         copy(replica, primary);
@@ -223,6 +234,7 @@ final class FakeReplication {
             replica.formerReplicationId = replica.replicationId;
             replica.formerEnd = replica.offset;
             replica.replicationId = primary.replicationId;
+            replica.drops++;
         }
         if (replica.backlogFrom == NO_BACKLOG) {
             replica.backlogFrom = replica.offset;
@@ -235,6 +247,7 @@ final class FakeReplication {
         }
         replica.replicationId = primary.replicationId;
         replica.formerReplicationId = "";
+        replica.drops++;
         replica.data = primary.data;
         replica.keys = primary.keys;
         replica.lineage = primary.lineage;

@@ -169,6 +169,11 @@ public final class SimulatedNodes {
         nodes.get(node).lockedOut = out;
     }
 
+    /** Whether a replica hears its primary before that one's successor. */
+    public void hearsPrimaryFirst(int node, boolean first) {
+        nodes.get(node).hearsPrimaryFirst = first;
+    }
+
     /** How many replicas a primary has a link to. */
     public long linkedTo(int primary) {
         return count(node -> FakeReplication.isLinked(node, nodes.get(primary)));
@@ -176,7 +181,7 @@ public final class SimulatedNodes {
 
     /** How many replicas wait for a full copy from a primary, or receive it. */
     public long waitingFor(int primary) {
-        return count(node -> (node.waiting || node.copying) && node.follows(nodes.get(primary)));
+        return count(node -> !node.linkUp && FakeReplication.isConnected(node, nodes.get(primary)));
     }
 
     private long count(Predicate<FakeNode> replicas) {
@@ -185,7 +190,9 @@ public final class SimulatedNodes {
 
     /** Who a node thinks owns a slot; -1 for nobody. */
     public int ownerOf(int slot, int viewer) {
-        return redis.ownerOf(slot, nodes.get(viewer)).map(this::numberOf).orElse(-1);
+        return FakeNodeTables.ownerOf(slot, nodes.get(viewer))
+                .map(this::numberOf)
+                .orElse(-1);
     }
 
     /** The config epoch that a node shows for itself. */

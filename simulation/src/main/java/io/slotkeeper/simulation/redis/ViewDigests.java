@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** What each node believes of who owns which slots. Computed anew only after a change: every report asks for it. */
 final class ViewDigests {
@@ -23,13 +22,6 @@ final class ViewDigests {
     /** Whether it knows an owner of any slot. */
     boolean isOk(FakeNode viewer, Collection<FakeNode> nodes) {
         return belief(viewer, nodes).ok;
-    }
-
-    Optional<NodeId> owner(int slot, FakeNode viewer, Collection<FakeNode> nodes) {
-        return ownership(viewer, nodes).entrySet().stream()
-                .filter(owner -> owner.getValue().contains(slot))
-                .map(Map.Entry::getKey)
-                .findFirst();
     }
 
     private Belief belief(FakeNode viewer, Collection<FakeNode> nodes) {

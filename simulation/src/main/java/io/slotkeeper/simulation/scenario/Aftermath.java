@@ -41,6 +41,9 @@ final class Aftermath {
     /** To describe the cluster takes longer than to run it for as long. */
     private static final long STATUS_MILLIS = 200;
 
+    /** Once all shards serve, a forgotten node stays so for this long: the rest of its minute would only be waited out. */
+    private static final long BAN_MICROS = 5_000_000;
+
     private static final long SETTLED_NANOS = 300_000_000;
 
     /** A shard may serve with these, although it is still open whose data counts. */
@@ -251,6 +254,7 @@ final class Aftermath {
     }
 
     private void heal() {
+        cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis()::endBans);
         boolean ready = await(
                 () -> {
                     // An order that was late may have ended one of them only now.

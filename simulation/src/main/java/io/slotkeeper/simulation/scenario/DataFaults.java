@@ -20,7 +20,9 @@ final class DataFaults {
             node.syncHeld |= node.role == NodeRole.REPLICA;
         }
         boolean old = fault.second() % 3 == 0;
-        storm.cluster().redis().release(old ? Release.REDIS_6_2 : Release.REDIS_7_0);
+        if (old) {
+            storm.cluster().redis().release(Release.REDIS_6_2);
+        }
         return "the nodes keep dumps only" + (old ? ", and are of Redis 6.2" : "");
     }
 
@@ -52,11 +54,9 @@ final class DataFaults {
     static String breakLink(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         FakeNode node = agent.node();
-        if (node.role != NodeRole.REPLICA) {
+        if (!locksOut(node)) {
             return "";
         }
-        node.lockedOut = true;
-        node.disconnect();
         storm.later(
                 fault.lastsMillis(), "the node of " + agent.name() + " can log in again", () -> node.lockedOut = false);
         return "the node of " + agent.name() + " cannot log in to its primary";
@@ -65,13 +65,17 @@ final class DataFaults {
     /** Until people read of it in the status, see {@link Aftermath}. */
     static String lockOut(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        FakeNode node = agent.node();
-        if (node.role != NodeRole.REPLICA) {
-            return "";
+        return locksOut(agent.node())
+                ? "the node of " + agent.name() + " has a wrong password for its primary from now on"
+                : "";
+    }
+
+    private static boolean locksOut(FakeNode node) {
+        if (node.role == NodeRole.REPLICA) {
+            node.lockedOut = true;
+            node.disconnect();
         }
-        node.lockedOut = true;
-        node.disconnect();
-        return "the node of " + agent.name() + " has a wrong password for its primary from now on";
+        return node.role == NodeRole.REPLICA;
     }
 
     static String fillMemory(Storm storm, Fault fault) {

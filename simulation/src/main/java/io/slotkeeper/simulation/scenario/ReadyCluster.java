@@ -25,6 +25,7 @@ import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeOrders;
+import io.slotkeeper.simulation.redis.Release;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,9 @@ final class ReadyCluster {
             node.currentEpoch = setup.shards();
             FakeOrders.configure(node);
             node.syncHeld = false;
+            node.hearsPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
         }
+        cluster.redis().release(setup.release());
         FakeRaft raft = (FakeRaft) cluster.consensus();
         raft.stepDownMicros(setup.stepDownMicros());
         raft.begin(records());

@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
     private static final int RESHARDING_ONE_IN = 2;
     private static final int MOST_MOVES = 5;
     private static final int MOST_DATA_FAULTS = 6;
+    private static final List<Release> RELEASES = List.of(Release.REDIS_7_0, Release.REDIS_7_2, Release.VALKEY);
 
     Scenario {
         faults = List.copyOf(faults);
@@ -65,8 +67,9 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
         if (data) {
             faults.addAll(some(FaultKind.data(), MOST_DATA_FAULTS, random, at));
         }
+        Release release = RELEASES.get(random.nextInt(RELEASES.size()));
         faults.sort(Comparator.comparingLong(Fault::atMillis));
-        return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic), faults);
+        return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic).with(release), faults);
     }
 
     /** In one of some clusters. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.simulation.redis.Release;
 import java.util.Locale;
 import java.util.Random;
 
@@ -12,6 +13,7 @@ import java.util.Random;
  * @param stepDownMicros how long a leader that hears no majority goes on
  * @param strict whether writes need a replica while there is one ({@code write-safety strict})
  * @param atomic whether servers move slots by themselves ({@code migrate-atomic})
+ * @param release of the servers, unless a fault makes them older
  */
 record Setup(
         int shards,
@@ -22,9 +24,10 @@ record Setup(
         Weather weather,
         long stepDownMicros,
         boolean strict,
-        boolean atomic) {
+        boolean atomic,
+        Release release) {
 
-    /** With write safety by leases only, and slots that are copied. */
+    /** With Redis 7.0, write safety by leases only, and slots that are copied. */
     static Setup draw(Random random) {
         return new Setup(
                 1 + random.nextInt(2),
@@ -35,30 +38,73 @@ record Setup(
                 Weather.draw(random),
                 random.nextBoolean() ? 500_000 : 3_000_000,
                 false,
-                false);
+                false,
+                Release.REDIS_7_0);
     }
 
     Setup withStrict(boolean other) {
         return new Setup(
-                shards, replicas, coordinators, zones, promotePartitioned, weather, stepDownMicros, other, atomic);
+                shards,
+                replicas,
+                coordinators,
+                zones,
+                promotePartitioned,
+                weather,
+                stepDownMicros,
+                other,
+                atomic,
+                release);
     }
 
     Setup withAtomic(boolean other) {
         return new Setup(
-                shards, replicas, coordinators, zones, promotePartitioned, weather, stepDownMicros, strict, other);
+                shards,
+                replicas,
+                coordinators,
+                zones,
+                promotePartitioned,
+                weather,
+                stepDownMicros,
+                strict,
+                other,
+                release);
+    }
+
+    Setup with(Release other) {
+        return new Setup(
+                shards,
+                replicas,
+                coordinators,
+                zones,
+                promotePartitioned,
+                weather,
+                stepDownMicros,
+                strict,
+                atomic,
+                other);
     }
 
     Setup with(Weather other) {
         return new Setup(
-                shards, replicas, coordinators, zones, promotePartitioned, other, stepDownMicros, strict, atomic);
+                shards,
+                replicas,
+                coordinators,
+                zones,
+                promotePartitioned,
+                other,
+                stepDownMicros,
+                strict,
+                atomic,
+                release);
     }
 
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s,"
+                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s,"
                         + " a leader without majority steps down after %d ms",
+                release,
                 shards,
                 replicas,
                 coordinators,

@@ -198,6 +198,7 @@ public final class StagedCluster extends FakeCluster {
         makeStray(agent);
         agent.node().own(primary.slots);
         agent.node().configEpoch = primary.configEpoch + configEpochAbovePrimary;
+        agent.node().currentEpoch = Math.max(agent.node().currentEpoch, agent.node().configEpoch);
         agent.node().keys = keys;
         agent.node().fenced = true;
     }

@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.Release;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** From its file, a replica that has restarted has its primary's config epoch, and a takeover keeps an epoch that is the highest known. */
+/** From its file, a replica of Redis 6.2 that has restarted has its primary's config epoch, and a takeover keeps an epoch that is the highest known. */
 class ConfigEpochScenarioTest {
     @Test
     void aReplicaThatHasRestartedTakesOverWithANewerClaim() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
+        cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         assertThat(cluster.runUntil(() -> replica.node().configEpoch > former.node().configEpoch, 10_000))
@@ -33,6 +41,7 @@ class ConfigEpochScenarioTest {
     @Test
     void aReplicaThatTakesOverWithItsPrimarysEpochDoesNotHearOfItUntilItHasYielded() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
+        cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         former.node().configEpoch = replica.node().currentEpoch + 1;
@@ -77,5 +86,56 @@ class ConfigEpochScenarioTest {
                         && elected.election().cause().equals("PRIMARY_REPLACED"));
         cluster.run(5000);
         assertThat(former.node().data).isEqualTo(successor.node().data);
+    }
+
+    /** It was cut off with a claim that nobody has heard of, and is back while no leader is heard. */
+    @Test
+    void aFormerPrimaryThatWinsByGossipNeitherServesNorOverwritesItsSuccessor() {
+        StagedCluster cluster = StagedCluster.formed(1, 1, true);
+        FakeAgent former = cluster.primaryOf("s1");
+        FakeAgent successor = cluster.replicasOf("s1").get(0);
+        cluster.isolate(former);
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
+                .isTrue();
+        assertThat(cluster.write(successor, 7)).isTrue();
+        cluster.run(1200);
+        long promised = successor.node().keys();
+        former.node().configEpoch = successor.node().currentEpoch + 5;
+        former.node().currentEpoch = former.node().configEpoch;
+        successor.node().known.add(former.node().id());
+        cluster.healNetwork();
+        cluster.stopCoordinators();
+        cluster.redis().gossipSoon();
+
+        cluster.run(3000);
+        assertThat(successor.node().follows(former.node())).isTrue();
+        assertThat(successor.node().keys()).isEqualTo(promised);
+        assertThat(cluster.acceptsWrites(former)).isFalse();
+
+        cluster.healNetwork();
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor) && cluster.isWell(), 10_000))
+                .as(cluster::trace)
+                .isTrue();
+        assertThat(cluster.runUntil(() -> former.node().keys() == promised, 5000))
+                .isTrue();
+    }
+
+    /** From Redis 7.2 on all nodes would go on sending clients to the old primary. */
+    @Test
+    void aReplicaThatItsPrimaryHasForgottenIsNotSwitchedOverTo() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        primary.node().known.remove(cluster.replicasOf("s1").get(0).node().id());
+        primary.next(OrderType.MEET, Reaction.FAIL);
+        cluster.bus().report(primary);
+        cluster.run(2);
+
+        long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
+
+        assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 2000))
+                .isTrue();
+        assertThat(cluster.answer(request).orElseThrow())
+                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+                        .contains("forgotten"));
     }
 }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -151,6 +154,79 @@ class LostSuccessorScenarioTest {
         assertThat(successor.node().keys()).isEqualTo(before + 5);
     }
 
+    /** An agent that has started together with its node fences nothing before its first lease, which it does not get. */
+    @Test
+    void aFormerPrimaryWithTheNewerClaimReplacesASuccessorThatNobodyHasFenced() {
+        StagedCluster cluster = StagedCluster.formed(1, 1, true);
+        FakeAgent former = cluster.primaryOf("s1");
+        FakeAgent successor = cluster.replicasOf("s1").get(0);
+        cluster.run(2000);
+        assertThat(cluster.write(former, 500)).isTrue();
+        cluster.run(100);
+        cluster.isolate(former);
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
+                .isTrue();
+        cluster.restoreUnseen(successor);
+        successor.restart();
+        outrankUnheard(former, successor);
+        cluster.healNetwork();
+
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == former && cluster.acceptsWrites(former), 20_000))
+                .as(cluster::trace)
+                .isTrue();
+        assertThat(former.node().keys()).isGreaterThanOrEqualTo(500);
+    }
+
+    /** Gossip would demote the successor, so the two stay apart. */
+    @Test
+    void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilPeopleChoose() {
+        StagedCluster cluster = StagedCluster.formed(1, 1, true);
+        cluster.redis().release(Release.REDIS_6_2);
+        FakeAgent former = cluster.primaryOf("s1");
+        FakeAgent successor = cluster.replicasOf("s1").get(0);
+        assertThat(cluster.write(former, 20)).isTrue();
+        long before = former.node().keys();
+        cluster.isolate(former);
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
+                .isTrue();
+        assertThat(cluster.write(successor, 5)).isTrue();
+        cluster.restartUnseen(successor, false);
+        outrankUnheard(former, successor);
+        cluster.healNetwork();
+
+        cluster.run(20_000);
+        assertThat(status(cluster))
+                .as(cluster::trace)
+                .contains(
+                        "`slotkeeper failover s1 --to " + successor.name() + "`",
+                        "`slotkeeper remove-replica " + former.name() + "`");
+        assertThat(former.node().keys()).isEqualTo(before);
+        assertThat(cluster.acceptsWrites(successor)).isTrue();
+
+        cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(successor.name()), 1000));
+        assertThat(cluster.runUntil(cluster::isWell, 20_000)).as(cluster::trace).isTrue();
+        assertThat(former.node().keys()).isEqualTo(before + 5);
+    }
+
+    @Test
+    void aPrimaryWithoutSlotsKeepsWhatARestartedOneLacks() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent other = cluster.replicasOf("s1").get(0);
+        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        primary.node().disk.backUp(primary.node());
+        assertThat(cluster.write(primary, 20)).isTrue();
+        cluster.run(2 * MORE_THAN_A_NOTE_MILLIS);
+        long promised = other.node().keys();
+        other.node().role = NodeRole.PRIMARY;
+        other.node().primary = Optional.empty();
+        cluster.restoreUnseen(primary);
+
+        cluster.run(10_000);
+        assertThat(other.node().keys()).as(cluster::trace).isEqualTo(promised);
+        assertThat(status(cluster)).contains("may hold writes that the primary lacks", "remove-replica");
+    }
+
     /** Its own fence would end with the first endorsement, whatever the log says. */
     @Test
     void aFormerPrimaryIsFencedByOrderBeforeItMeetsItsSuccessor() {
@@ -208,6 +284,12 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(
                         () -> former.node().follows(cluster.primaryOf("s1").node()), 20_000))
                 .isTrue();
+    }
+
+    private static void outrankUnheard(FakeAgent former, FakeAgent successor) {
+        part(former, successor);
+        former.node().configEpoch = successor.node().configEpoch + 1;
+        former.node().currentEpoch = former.node().configEpoch;
     }
 
     /** They do not know each other any more. */

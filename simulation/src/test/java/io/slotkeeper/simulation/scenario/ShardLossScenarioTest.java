@@ -220,7 +220,7 @@ class ShardLossScenarioTest {
                 .isTrue();
         assertThat(cluster.shard("s1").slots().isEmpty()).isTrue();
         cluster.run(3000);
-        assertThat(lost).allMatch(agent -> agent.node().keys() == 0);
+        assertThat(lost).as(cluster::trace).allMatch(agent -> agent.node().keys() == 0);
         assertThat(lost.get(0).node().role()).isEqualTo(NodeRole.PRIMARY);
         assertThat(lost.get(0).node().isFenced()).isFalse();
         assertThat(lost.get(1).node().primary()).contains(lost.get(0).node().id());

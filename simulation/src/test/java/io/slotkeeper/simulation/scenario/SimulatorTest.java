@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.redis.Release;
 import java.util.EnumSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -37,13 +38,17 @@ class SimulatorTest {
     @ParameterizedTest
     @ValueSource(longs = {17_663, 18_288, 62_149, 91_694, 113_358, 121_649, 522_522, 530_977, 643_784, 693_429})
     void rareSeedsViolateNothing(long seed) {
-        assertThat(withDataFaults.run(seed).violation()).isEmpty();
+        assertThat(simulator.run(onRedis7(Scenario.of(seed, true))).violation()).isEmpty();
     }
 
     /** Two shards get new primaries at once, and one of these has the config epoch of the other shard's former one. */
     @Test
     void aFormerPrimaryDoesNotWinByTheEpochOfAnotherShardsCandidate() {
-        assertThat(simulator.run(58_853).violation()).isEmpty();
+        assertThat(simulator.run(onRedis7(Scenario.of(58_853))).violation()).isEmpty();
+    }
+
+    private static Scenario onRedis7(Scenario scenario) {
+        return scenario.with(scenario.setup().with(Release.REDIS_7_0));
     }
 
     @Test

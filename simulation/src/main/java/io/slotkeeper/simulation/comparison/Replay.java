@@ -1,0 +1,72 @@
+package io.slotkeeper.simulation.comparison;
+
+import io.slotkeeper.simulation.redis.Release;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The simulator's way through a schedule. It can be gone once more, with another order of messages in its last step. */
+final class Replay {
+    private final Layout layout;
+    private final Release release;
+    private final SimulatorNodes nodes;
+    private final ShortNames names = new ShortNames();
+    private final List<Taken> taken = new ArrayList<>();
+    private List<String> state;
+
+    /** @param primaryFirst the replicas that hear a demoted primary before its successor */
+    private record Taken(Step step, Set<Integer> primaryFirst) {}
+
+    Replay(Layout layout, Release release) {
+        this.layout = layout;
+        this.release = release;
+        this.nodes = new SimulatorNodes(layout, release);
+        look();
+    }
+
+    /** Returns whether the node does it. */
+    boolean take(Step step) {
+        return take(new Taken(step, Set.of()));
+    }
+
+    private boolean take(Taken next) {
+        taken.add(next);
+        nodes.hearPrimaryFirst(next.primaryFirst);
+        boolean done = nodes.take(next.step, taken.size());
+        look();
+        return done;
+    }
+
+    private void look() {
+        List<Optional<ServerState>> states = nodes.look();
+        state = names.describe(states);
+        names.remember(states);
+    }
+
+    /** A line for each node. */
+    List<String> state() {
+        return state;
+    }
+
+    /** The same steps, if some order of messages in the last one ends in that state. */
+    Optional<Replay> raced(List<String> wanted) {
+        return IntStream.range(1, taken.isEmpty() ? 0 : 1 << layout.nodes())
+                .mapToObj(bits -> again(IntStream.range(0, layout.nodes())
+                        .filter(node -> (bits >> node & 1) == 1)
+                        .boxed()
+                        .collect(Collectors.toSet())))
+                .filter(other -> other.state.equals(wanted))
+                .findFirst();
+    }
+
+    private Replay again(Set<Integer> primaryFirst) {
+        int last = taken.size() - 1;
+        Replay other = new Replay(layout, release);
+        taken.subList(0, last).forEach(other::take);
+        other.take(new Taken(taken.get(last).step, primaryFirst));
+        return other;
+    }
+}

@@ -1,0 +1,80 @@
+package io.slotkeeper.simulation.redis;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Redundancy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/** What nodes tell their agents. */
+final class NodeViews {
+    private final BiPredicate<FakeNode, FakeNode> connected;
+    private final List<FakeNode> all;
+    private final ViewDigests digests = new ViewDigests();
+    private boolean linksLookUp;
+
+    NodeViews(BiPredicate<FakeNode, FakeNode> connected, List<FakeNode> all) {
+        this.connected = connected;
+        this.all = all;
+    }
+
+    /** A mistake: a replica that cannot log in is said to be linked. */
+    void hideBrokenLinks() {
+        linksLookUp = true;
+    }
+
+    /** @param inTime replicas that it has heard lately */
+    NodeView of(FakeNode node, int inTime) {
+        return new NodeView(
+                node.id,
+                node.runId,
+                "7.0.15",
+                node.role,
+                node.primary,
+                node.replicationId,
+                node.offset,
+                node.linkUp || (linksLookUp && node.lockedOut),
+                node.isSynced(),
+                node.keys,
+                claimedEpoch(node),
+                node.slots,
+                digests.of(node, all),
+                known(node),
+                looseEnds(node),
+                digests.isOk(node, all),
+                node.fenced,
+                node.syncHeld,
+                node.configured && node.config.isAsRequired(),
+                node.toldConfig(),
+                new Redundancy(node.required, inTime),
+                node.resumed());
+    }
+
+    /** A replica names the epoch of its primary, as it has heard it, and nobody sees its own. */
+    static long claimedEpoch(FakeNode node) {
+        return node.primary.isPresent() ? node.heardEpoch(node.primary.get()) : node.configEpoch;
+    }
+
+    /** Those without an address do not count. */
+    private int known(FakeNode node) {
+        int usurped = 0;
+        for (FakeNode other : all) {
+            usurped += other.usurped && node.known.contains(other.id) ? 1 : 0;
+        }
+        return node.known.size() - usurped;
+    }
+
+    private LooseEnds looseEnds(FakeNode node) {
+        List<NodeId> lost = List.of();
+        for (FakeNode other : all) {
+            boolean isLost = !other.up || node.lost.contains(other.id) || !connected.test(node, other);
+            if (isLost && node.known.contains(other.id)) {
+                lost = lost.isEmpty() ? new ArrayList<>() : lost;
+                lost.add(other.id);
+            }
+        }
+        return lost.isEmpty() && node.openSlots.isEmpty() ? LooseEnds.NONE : new LooseEnds(node.openSlots, lost);
+    }
+}
