@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * <pre>
  * evidence                                                                    verdict
  * its agent reports                                                           OPEN
- * another node of the shard follows it                                        PROMOTED
+ * another node of the shard follows it for a newer claim                      PROMOTED
  * the node answers the leader, or may still accept writes                     OPEN
  * a node is up that the shard can go on with, or a minute has passed          LOST
  * any other                                                                   OPEN: it may hold the only data
@@ -58,7 +58,7 @@ final class SilentCandidate {
             return Verdict.OPEN;
         }
         ShardView view = context.view(shard);
-        if (view.anyNode(this::follows)) {
+        if (view.anyNode(node -> follows(node) && hasHeardNewerClaim(view, node))) {
             return Verdict.PROMOTED;
         }
         probe();
@@ -75,6 +75,16 @@ final class SilentCandidate {
         return node.isUpAs(NodeRole.REPLICA)
                 && node.view().flatMap(NodeView::primary).equals(Optional.of(candidate.id()))
                 && !candidate.id().equals(shard.primary().id());
+    }
+
+    /** A replica may still follow the candidate from when that one was the primary: it then names the config epoch of the present one. */
+    private boolean hasHeardNewerClaim(ShardView view, NodeSight follower) {
+        long heard = follower.view().orElseThrow().configEpoch();
+        return follower.id().equals(view.primary().id())
+                || view.primary()
+                        .view()
+                        .filter(old -> old.role() == NodeRole.PRIMARY && old.configEpoch() >= heard)
+                        .isEmpty();
     }
 
     /** A primary that has started from its disk may lack what the candidate holds. */

@@ -11,6 +11,7 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,25 @@ class SilentCandidateScenarioTest {
         awaitWritesAt(other);
         assertThat(other.node().keys()).isEqualTo(107);
         assertThat(codes()).contains("PRIMARY_UNREACHABLE").doesNotContain("CANDIDATE_GONE");
+    }
+
+    @Test
+    void aReplicaThatHasFollowedTheCandidateAllAlongProvesNoPromotion() {
+        other.node().follow(candidate.node().id());
+        cluster.redis().release(Release.REDIS_7_2);
+        other.node().hearsPrimaryFirst = true;
+        other.next(OrderType.FOLLOW, Reaction.LOST);
+        cluster.redis().gossipSoon();
+        cluster.run(20);
+        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        cluster.crash(old);
+        awaitOrder();
+        cluster.coordinators().forEach(each -> cluster.network().cutBothWays(candidate.name(), each.name()));
+
+        cluster.run(SOON_MILLIS);
+
+        assertThat(other.node().follows(candidate.node())).isTrue();
+        assertThat(cluster.isActive("s1", 2)).as(cluster::trace).isFalse();
     }
 
     @Test
