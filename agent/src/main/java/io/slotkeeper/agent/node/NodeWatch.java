@@ -60,7 +60,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final AgentTiming timing;
     private final NodeConnection connection;
     private final NodeProbe probe;
-    private final FencedCopies fencedCopies = new FencedCopies(this::run);
+    private final FencedCopies fencedCopies = new FencedCopies(this);
     private final NodeProcess osProcess;
     private final Listener listener;
     private final Deque<Long> openProbes = new ArrayDeque<>();
