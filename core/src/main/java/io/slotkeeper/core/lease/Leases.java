@@ -2,6 +2,7 @@ package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Coverage;
+import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
@@ -82,9 +83,12 @@ public final class Leases {
             AgentSession session = byAgent.get(shard.primary().agent());
             if (session != null
                     && (!grants.isAcknowledged(session) || lengths.isTooShort(shard))
-                    && mayGrant(shard, session)
-                    && !hasLostItsData(shard, session)) {
-                grant(shard, session);
+                    && mayGrant(shard, session)) {
+                if (!hasLostItsData(shard, session)) {
+                    grant(shard, session);
+                } else if (!session.report().guarding().guards() && Evidence.restartedEmpty(context.view(shard))) {
+                    withhold(shard, session);
+                }
             }
         }
     }
@@ -165,6 +169,26 @@ public final class Leases {
                         view.get().runId(),
                         length,
                         shard.replicas().stream().map(this::endorser).toList())));
+    }
+
+    /**
+     * An agent that has started together with its node guards nothing before its first lease, and no election may be possible yet. So it gets one
+     * that is over, with nobody to ask: it fences the node, and lifts that with the first real one.
+     */
+    private void withhold(Shard shard, AgentSession session) {
+        session.report()
+                .view()
+                .ifPresent(view -> context.emit(new Effect.Grant(
+                        session.report().identity().leaseAddress(),
+                        new LeaseGrant(
+                                context.rank(),
+                                shard.id(),
+                                session.report().sentNanos() - timing.leaseNanos(),
+                                view.runId(),
+                                timing,
+                                shard.replicas().stream()
+                                        .map(replica -> new Endorser(replica.id(), "", 0))
+                                        .toList()))));
     }
 
     private Endorser endorser(Node replica) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
@@ -118,7 +119,7 @@ public final class Migrations implements MigrationPort {
         return context.configEpochs().toPass(context.view(shard)).isPresent();
     }
 
-    /** Of two claims with one epoch, one takes the next as soon as both are back. */
+    /** Of two claims with one epoch, one takes the next as soon as both are back; and one that runs may meet such a claim at any moment. */
     @Override
     public Optional<Node> unboundedClaimant(Shard shard) {
         ShardView view = context.view(shard);
@@ -126,7 +127,8 @@ public final class Migrations implements MigrationPort {
         return view.replicas().stream()
                 .filter(replica -> replica.report().isEmpty()
                         ? mayHaveFormer
-                        : context.configEpochs().isShared(view, replica))
+                        : Evidence.claims(view, replica)
+                                || context.configEpochs().isShared(view, replica))
                 .map(NodeSight::node)
                 .findFirst();
     }

@@ -108,7 +108,7 @@ abstract class WindowRun {
         Optional<Node> claimant = port.unboundedClaimant(from);
         if (claimant.isPresent()) {
             retrySoon(claimant.get().label()
-                    + " could win the slots back when it returns: start it, or take it out with `slotkeeper remove-replica "
+                    + " claims the slots still, and could win them back: start it if it is down, or take it out with `slotkeeper remove-replica "
                     + claimant.get().agent() + "`");
             return true;
         }

@@ -133,7 +133,7 @@ final class FakeGuard {
         }
         FakeNode node = agent.node();
         if (effect instanceof LeaseEffect.Ask ask) {
-            ask.endorsers().forEach(endorser -> ask(ask, endorser));
+            ask.endorsers().stream().filter(endorser -> endorser.port() != 0).forEach(endorser -> ask(ask, endorser));
         } else if (effect instanceof LeaseEffect.Fence) {
             fence(node);
         } else if (effect instanceof LeaseEffect.Unfence) {

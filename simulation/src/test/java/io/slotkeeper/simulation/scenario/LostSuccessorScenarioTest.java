@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -225,6 +226,25 @@ class LostSuccessorScenarioTest {
         cluster.run(10_000);
         assertThat(other.node().keys()).as(cluster::trace).isEqualTo(promised);
         assertThat(status(cluster)).contains("may hold writes that the primary lacks", "remove-replica");
+    }
+
+    @Test
+    void aPrimaryWithOldDataIsFencedByANewAgentWhileNoReplicaCanBeElected() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        cluster.request(new MaintenanceRequest.Pause("", 60_000, ""));
+        cluster.run(100);
+        cluster.makeClaimant(replica, 100, -1);
+        part(primary, replica);
+        replica.next(OrderType.MEET, Reaction.LOST);
+        cluster.restartUnseen(primary, true);
+        primary.restart();
+
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 4000))
+                .as(cluster::trace)
+                .isFalse();
+        assertThat(primary.node().isFenced()).isTrue();
     }
 
     /** Its own fence would end with the first endorsement, whatever the log says. */

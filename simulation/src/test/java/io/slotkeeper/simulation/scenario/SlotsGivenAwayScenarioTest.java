@@ -9,6 +9,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -134,6 +135,26 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 30_000))
                 .isTrue();
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
+    }
+
+    /** Its claim is the older one now; a collision with an epoch of which the leader has not heard would make it the newer. */
+    @Test
+    void noSlotLeavesWhileAFormerPrimaryRunsAndClaimsIt() {
+        StagedCluster cluster = StagedCluster.formed(2, 2);
+        FakeAgent former = cluster.replicasOf("s1").get(0);
+        cluster.request(new MaintenanceRequest.Pause("s1", 60_000, ""));
+        cluster.run(100);
+        cluster.makeClaimant(former, 100, -1);
+        cluster.redis().forget(former.node(), cluster.primaryOf("s1").node().id());
+        cluster.redis().nodes().forEach(node -> cluster.redis()
+                .forget(node, former.node().id()));
+        cluster.run(200);
+        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+
+        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 3000))
+                .as(cluster::trace)
+                .isFalse();
+        assertThat(former.node().slots().isEmpty()).isFalse();
     }
 
     private static boolean hasSwitched(StagedCluster cluster) {
