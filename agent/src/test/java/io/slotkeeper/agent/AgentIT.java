@@ -210,6 +210,27 @@ class AgentIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aLateOrderToFeedReplicasIsNotForTheNextProcess(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 1)) {
+            String run = harness.awaitView(0, view -> true).runId();
+            Guard late = toFeed(harness);
+            harness.redis.server(0).restart();
+            harness.awaitView(0, view -> !view.runId().equals(run));
+
+            assertThat(harness.order(0, new Order.AllowSync(), late).result()).isEqualTo(Result.FAILED);
+            assertThat(harness.view(0).syncHeld()).isTrue();
+            assertThat(harness.order(0, new Order.AllowSync(), toFeed(harness)).result())
+                    .isEqualTo(Result.DONE);
+        }
+    }
+
+    private static Guard toFeed(AgentHarness harness) {
+        long reported = harness.done(0, new Order.Report()).report().sentNanos();
+        return new Guard(1, "s1", 1, reported + Order.AllowSync.LASTS_NANOS);
+    }
+
     private static void switchOver(AgentHarness harness, int from, int to) {
         long start = System.nanoTime();
         long offset = harness.done(from, new Order.PauseWrites(1000)).offset();

@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.core.protocol.Guard;
+
 /** What an agent has promised, and whether its node may accept writes. All on the agent's event loop. */
 public interface Guardian extends PromotionGuardian {
     /** A leader has the node fenced: only a leader may lift that. Called before the node is told. */
@@ -19,6 +21,9 @@ public interface Guardian extends PromotionGuardian {
 
     /** Whether a leader's order of that shard epoch may lift the node's fence at this moment. */
     boolean mayUnfence(long epoch);
+
+    /** Whether an order to feed replicas was given for the node's present process. */
+    boolean mayFeed(Guard guard);
 
     /** An order of a leader's term, as a {@link io.slotkeeper.core.protocol.Rank}, is obeyed. */
     void obeyed(long term);

@@ -83,7 +83,10 @@ final class Handlers {
         on(OrderType.UNFENCE, Order.Unfence.class, fence::unfence);
         on(OrderType.BUMP_EPOCH, Order.BumpEpoch.class, new BumpEpochHandler(node, copyPause));
         on(OrderType.REQUIRE_REPLICAS, Order.RequireReplicas.class, fence::require);
-        on(OrderType.ALLOW_SYNC, Order.AllowSync.class, (order, permit) -> allowSync(node));
+        on(
+                OrderType.ALLOW_SYNC,
+                Order.AllowSync.class,
+                (order, permit) -> allowSync(node, guardian.mayFeed(permit.guard())));
         on(OrderType.REPORT, Order.Report.class, (order, permit) -> report(node));
         on(OrderType.DISMISS, Order.Dismiss.class, (order, permit) -> dismiss(order, surroundings.dismissed()));
         on(OrderType.KILL_NODE, Order.KillNode.class, new KillNodeHandler(node, node.process()));
@@ -149,7 +152,11 @@ final class Handlers {
         handlers.put(type, (order, permit) -> handler.handle(kind.cast(order), permit));
     }
 
-    private static Future<Outcome> allowSync(NodeWatch node) {
+    private static Future<Outcome> allowSync(NodeWatch node, boolean isMeant) {
+        if (!isMeant) {
+            return Future.succeededFuture(
+                    Outcome.failed("the node is not known to be the process whose data was compared"));
+        }
         return node.runAndRead(List.of(NodeRequests.configSet(NodeSettings.SYNC_DELAY, "0")))
                 .map(replies -> Outcome.ofReplies(replies).read());
     }

@@ -207,6 +207,11 @@ public final class LeaseGuard implements Guardian {
     }
 
     @Override
+    public boolean mayFeed(Guard guard) {
+        return node.isViewFresh() && keeper.mayFeed(guard);
+    }
+
+    @Override
     public void obeyed(long term) {
         obeyed = Math.max(obeyed, term);
     }

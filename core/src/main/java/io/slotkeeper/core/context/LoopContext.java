@@ -219,6 +219,13 @@ public final class LoopContext extends ClusterModel {
                 .orElse(Long.MIN_VALUE);
     }
 
+    /** The deadline of an {@link Order.AllowSync} that rests on the newest report about a node. */
+    public long deadlineToFeed(Node node) {
+        return sessionOf(node)
+                .map(s -> s.report().sentNanos() + Order.AllowSync.LASTS_NANOS)
+                .orElse(Long.MIN_VALUE);
+    }
+
     public void commandEnded(long id, CommandOutcome outcome) {
         Consumer<CommandOutcome> then = openCommands.remove(id);
         if (then != null) {

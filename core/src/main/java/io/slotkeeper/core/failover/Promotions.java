@@ -157,7 +157,13 @@ public final class Promotions {
         long began = context.now().nanos();
         long epoch = context.state().nextElectionEpoch(shard);
         context.send(
-                primary, shard.id(), epoch, new Order.AllowSync(), Long.MAX_VALUE, request.timeoutMillis(), outcome -> {
+                primary,
+                shard.id(),
+                epoch,
+                new Order.AllowSync(),
+                context.deadlineToFeed(primary),
+                request.timeoutMillis(),
+                outcome -> {
                     if (outcome.done()) {
                         giveUpKeys(shard, epoch);
                         context.note(

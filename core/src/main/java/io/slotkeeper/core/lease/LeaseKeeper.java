@@ -5,6 +5,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -161,6 +162,13 @@ public final class LeaseKeeper {
      */
     public boolean mayUnfence(long epoch, long now) {
         return !primary || (epoch > fenceEpoch && guards && (alone || isValid(now)));
+    }
+
+    /** Whether an {@link Order.AllowSync} is about the present process: a later one may have started with older data. */
+    public boolean mayFeed(Guard guard) {
+        return restartedNanos.isEmpty()
+                || guard.notAfterNanos() == Long.MAX_VALUE
+                || guard.notAfterNanos() - Order.AllowSync.LASTS_NANOS - restartedNanos.getAsLong() >= 0;
     }
 
     /** Whether the node is fenced once its right to serve is over: see the class. */

@@ -170,7 +170,10 @@ public sealed interface Order
      * Let the node feed its replicas full copies. A node that has just started holds them back
      * ({@code repl-diskless-sync-delay} is long) so that an empty one cannot wipe its replicas.
      */
-    record AllowSync() implements Order {}
+    record AllowSync() implements Order {
+        /** Its deadline is so long after the report that it rests on was sent, which tells the agent what process is meant. */
+        public static final long LASTS_NANOS = 10_000_000_000L;
+    }
 
     /**
      * Kill the node's process, which answers nobody, so that it accepts no writes; done when it is gone. Refused when

@@ -232,10 +232,7 @@ public final class Reconciler {
             urgentNanos.put(node.agent(), context.now().nanos());
         }
         long epoch = context.state().nextElectionEpoch(shard);
-        long deadline = decidesOwner(order)
-                ? context.onAgentClock(node, context.now().nanosAfter(DECISIVE_MILLIS))
-                : Long.MAX_VALUE;
-        context.send(node, shard.id(), epoch, order, deadline, TIMEOUT_MILLIS, outcome -> {
+        context.send(node, shard.id(), epoch, order, deadline(node, order), TIMEOUT_MILLIS, outcome -> {
             busyAgents.remove(node.agent());
             Map<RepairRule, Attempt> all =
                     attempts.computeIfAbsent(node.agent(), agent -> new EnumMap<>(RepairRule.class));
@@ -256,6 +253,15 @@ public final class Reconciler {
                 context.state().map().shard(shard.id()).ifPresent(this::attendTo);
             }
         });
+    }
+
+    private long deadline(Node node, Order order) {
+        if (order instanceof Order.AllowSync) {
+            return context.deadlineToFeed(node);
+        }
+        return decidesOwner(order)
+                ? context.onAgentClock(node, context.now().nanosAfter(DECISIVE_MILLIS))
+                : Long.MAX_VALUE;
     }
 
     private void noteEpoch(Shard shard, NodeSight sight, Order.BumpEpoch order, boolean taken) {

@@ -352,6 +352,9 @@ public final class FakeAgent {
                 && !guard.mayUnfence(command.guard().epoch())) {
             return Result.FAILED;
         }
+        if (order instanceof Order.AllowSync && !guard.mayFeed(command.guard())) {
+            return Result.FAILED;
+        }
         if (order instanceof Order.Release && !node.hung) {
             guard.released();
         }

@@ -112,6 +112,10 @@ final class FakeGuard {
         step(new LeaseEvent.WritesResumed());
     }
 
+    boolean mayFeed(Guard guard) {
+        return keeper.mayFeed(guard);
+    }
+
     boolean mayUnfence(long epoch) {
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {
             return false;

@@ -41,6 +41,13 @@ class SimulatorTest {
         assertThat(simulator.run(onRedis7(Scenario.of(seed, true))).violation()).isEmpty();
     }
 
+    /** The same with the servers that the seed draws. */
+    @ParameterizedTest
+    @ValueSource(longs = {2931, 10_923, 128_208, 260_534, 445_689, 473_491, 524_633, 770_324})
+    void rareSeedsOfAnyServersViolateNothing(long seed) {
+        assertThat(withDataFaults.run(seed).violation()).isEmpty();
+    }
+
     /** Two shards get new primaries at once, and one of these has the config epoch of the other shard's former one. */
     @Test
     void aFormerPrimaryDoesNotWinByTheEpochOfAnotherShardsCandidate() {
