@@ -153,7 +153,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     }
 
     /**
-     * The takeover keeps a config epoch that is the highest known, and a replica that has restarted has its primary's, from its file. Redis
+     * The takeover keeps a config epoch that is the highest known, and a replica of Redis 6.2 that has restarted has its primary's, from its file. Redis
      * would settle the tie by the ids of the two, so the node must not hear of the one before it until the leader has seen to it.
      */
     private boolean isTied(NodeId before) {
@@ -244,8 +244,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     }
 
     /**
-     * Slots of the shard that are nobody's, as far as a replica knows, or {@link #ofUpperPrimary}: it has heard that the former primary gave them up, and not yet that
-     * its own primary took them. A takeover brings only what that one is known to own.
+     * Slots of the shard that are nobody's, as far as a replica knows: it has heard that the former primary gave them up, and not yet that
+     * its own primary took them. A takeover brings only what that one is known to own. And those {@link #ofUpperPrimary}.
      */
     private SlotSet unowned(Order.Promote order) {
         Optional<ClusterNodesReply> nodes = node.state()

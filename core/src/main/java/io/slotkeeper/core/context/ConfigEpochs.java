@@ -30,7 +30,7 @@ import java.util.TreeSet;
  *
  * Two primaries that serve and have one epoch settle that between them, with the next message.
  *
- * <p>It also keeps the highest epoch with a node that claims nothing. A replica that restarts takes its primary's epoch from its file, and
+ * <p>It also keeps the highest epoch with a node that claims nothing. A replica of Redis 6.2 that restarts takes its primary's epoch from its file, and
  * {@code CLUSTER FAILOVER TAKEOVER} keeps an epoch that is the highest known: promoted, it would have no newer claim than the primary before it.
  * Soft state of one leader.
  */

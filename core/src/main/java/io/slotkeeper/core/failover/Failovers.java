@@ -154,7 +154,7 @@ public final class Failovers {
                     view,
                     view.primary(),
                     view.primary().name() + " follows " + successor.name()
-                            + ", which lacks its data: it takes its slots back.");
+                            + ", which may lack its data: it takes its slots back.");
         } else if (coverage != Coverage.AWAITED) {
             adopt(view, successor);
         }

@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
  * <pre>
  * tick       no round is under way: begin one for all heartbeats that are here, and have the leadership confirmed
  * confirmed  acknowledge them, to the primary of every shard that keeps it, and is not about to lose it
+ *            one that lacks data, and whose agent guards nothing yet, gets a lease that is over
  * doubted    acknowledge none
  * </pre>
  *

@@ -108,7 +108,7 @@ abstract class WindowRun {
         Optional<Node> claimant = port.unboundedClaimant(from);
         if (claimant.isPresent()) {
             retrySoon(claimant.get().label()
-                    + " claims the slots still, and could win them back: start it if it is down, or take it out with `slotkeeper remove-replica "
+                    + " may claim the slots still, and could win them back: start it if it is down, or take it out with `slotkeeper remove-replica "
                     + claimant.get().agent() + "`");
             return true;
         }
