@@ -72,7 +72,12 @@ public final class InfoReply {
 
     /** INFO replication: what a primary has written, what a replica has received; in bytes. */
     public long offset() {
-        return isPrimary() ? number("master_repl_offset", 0) : number("slave_repl_offset", 0);
+        return isPrimary() ? ownOffset() : number("slave_repl_offset", 0);
+    }
+
+    /** INFO replication: from where the node would count on as a primary. */
+    long ownOffset() {
+        return number("master_repl_offset", 0);
     }
 
     /** INFO replication: how many replicas of this primary receive its writes. */

@@ -132,6 +132,16 @@ public final class NodeConnection implements NodeCommands {
         }
     }
 
+    /** The process at the other end has ended, and the connection has not: it counts as broken. */
+    void orphaned() {
+        if (isOpen()) {
+            // What waits for an answer fails, and the next attempt needs a client that is open.
+            long current = phase;
+            discardClient();
+            ended(current);
+        }
+    }
+
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
         RedisConnection current = connection;

@@ -269,6 +269,12 @@ public final class NodeProbe {
         return holdsWhatItRead ? replication.resumed() : Resumed.UNKNOWN;
     }
 
+    /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
+    private long offset() {
+        boolean forgets = keys > 0 && server.text("redis_version").startsWith("6.");
+        return forgets ? Math.max(replication.offset(), replication.ownOffset()) : replication.offset();
+    }
+
     private NodeView view(ClusterNodesReply all) {
         ClusterNodeLine self = all.myself();
         boolean primary = replication.isPrimary();
@@ -279,7 +285,7 @@ public final class NodeProbe {
                 primary ? NodeRole.PRIMARY : NodeRole.REPLICA,
                 primary ? Optional.empty() : followed,
                 replication.text("master_replid"),
-                replication.offset(),
+                offset(),
                 replication.linkUp(),
                 replication.synced(),
                 keys,

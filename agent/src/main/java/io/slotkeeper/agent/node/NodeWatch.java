@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * event                                              process
  * connection refused                                 GONE
  * connection breaks, or fails otherwise              UNKNOWN
+ * a probe is open and the process has ended          as if the connection broke
  * probe answered                                     UP, or LOADING when the node says so
  * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
  * </pre>
@@ -157,6 +158,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long now = System.nanoTime();
         silence.awake(now);
         if (!openProbes.isEmpty()) {
+            leaveIfOrphaned();
             replaceIfDead(now);
             watchProcess(now);
             return Future.succeededFuture();
@@ -356,6 +358,18 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private long silentNanos(long now) {
         long since = openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst();
         return since == 0 ? 0 : silence.nanos(since, now);
+    }
+
+    /** A server that dies while it saves or sends a copy leaves its connections to its child, which keeps them open. */
+    private void leaveIfOrphaned() {
+        Long waiting = openProbes.peekFirst();
+        if (greeted) {
+            osProcess.hasEnded().onSuccess(ended -> {
+                if (ended && waiting.equals(openProbes.peekFirst())) {
+                    connection.orphaned();
+                }
+            });
+        }
     }
 
     private void replaceIfDead(long now) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -132,6 +133,14 @@ public final class NodeProcess {
                 .onComplete(looked -> sampling = false);
     }
 
+    /** Whether a process that was recognised has ended. Never fails. */
+    public Future<Boolean> hasEnded() {
+        return found.map(process -> vertx.executeBlocking(
+                                () -> stat(process).map(ProcessStat::isDead).orElse(true), false)
+                        .otherwise(failure -> failure instanceof NoSuchFileException))
+                .orElseGet(() -> Future.succeededFuture(false));
+    }
+
     private static Optional<ProcessStat> stat(Found process) throws IOException {
         return ProcessStat.parse(read(process.handle.pid(), "stat"))
                 .filter(stat -> stat.startTicks() == process.startTicks);
@@ -194,7 +203,7 @@ public final class NodeProcess {
                         false)
                 .compose(sent -> until(
                         target,
-                        s -> s.state() == 'Z' || s.state() == 'X',
+                        ProcessStat::isDead,
                         System.nanoTime() + KILL_WITHIN_NANOS,
                         "was killed and is not dead yet"));
     }
@@ -222,7 +231,7 @@ public final class NodeProcess {
         });
     }
 
-    /** Waits for a state, or for the end of the process: a zombie accepts nothing any more, its parent has only not looked. */
+    /** Waits for a state, or for the end of the process. */
     private Future<Void> until(Found process, Predicate<ProcessStat> reached, long untilNanos, String late) {
         return vertx.executeBlocking(
                         () -> stat(process).filter(reached.negate()).isEmpty(), false)

@@ -33,6 +33,11 @@ record ProcessStat(char state, long cpuTicks, long startTicks) {
         }
     }
 
+    /** A zombie accepts nothing any more, its parent has only not looked. */
+    boolean isDead() {
+        return state == 'Z' || state == 'X';
+    }
+
     /** It cannot even begin to answer: stopped, traced, dead, or deep in the operating system. */
     boolean isStuck() {
         return "TtZXxD".indexOf(state) >= 0;

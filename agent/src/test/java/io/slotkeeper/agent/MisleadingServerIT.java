@@ -1,0 +1,82 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What servers show after a crash is not always what has happened; {@code bench compare} has found these. */
+class MisleadingServerIT {
+    static Stream<RedisBinary> binaries() {
+        return Stream.of(RedisBinary.find(), RedisBinary.embedded());
+    }
+
+    /** The child has the connections of the dead server, the agent's too, and keeps them open. */
+    @Test
+    void aServerThatDiesWhileItSavesIsGone() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
+            harness.formPair();
+            RedisServer server = harness.redis.server(0);
+            command(server, "SET", "k", "1");
+            command(server, "CONFIG", "SET", "rdb-key-save-delay", "100000000");
+            command(server, "BGSAVE");
+            ProcessHandle child = ProcessHandle.of(server.pid())
+                    .flatMap(own -> own.children().findFirst())
+                    .orElseThrow();
+            try {
+                server.kill9();
+
+                AgentHarness.Heard gone = harness.await(0, report -> report.process() == ProcessState.GONE);
+
+                assertThat(child.isAlive()).isTrue();
+                assertThat(harness.heard(0))
+                        .filteredOn(heard -> heard.atNanos() <= gone.atNanos())
+                        .extracting(heard -> heard.report().process())
+                        .doesNotContain(ProcessState.SILENT);
+            } finally {
+                child.destroyForcibly();
+            }
+        }
+    }
+
+    /** Redis 6.2 tells the offset 1 from then on: the replica would pass for one that has nothing. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaKeepsItsOffsetWhenThePrimaryThatHoldsItsCopyBackDies(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 2, options -> options.withPersistence(false))) {
+            harness.formPair();
+            RedisServer primary = harness.redis.server(0);
+            command(primary, "SET", "k", "1");
+            long offset = harness.awaitView(1, view -> view.keys() == 1 && view.offset() > 1)
+                    .offset();
+            primary.kill9();
+            primary.restart();
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> command(primary, "INFO", "replication").contains("state=wait_bgsave"));
+
+            primary.kill9();
+
+            harness.await(0, report -> report.process() == ProcessState.GONE);
+            int reports = harness.heard(1).size();
+            await().atMost(Duration.ofSeconds(30)).until(() -> harness.heard(1).size() > reports + 3);
+            NodeView replica = harness.view(1);
+            assertThat(replica.keys()).isEqualTo(1);
+            assertThat(replica.offset()).isGreaterThanOrEqualTo(offset);
+        }
+    }
+
+    private static String command(RedisServer server, String... words) {
+        try (RedisProbe probe = new RedisProbe(server.address())) {
+            return String.valueOf(probe.command(words));
+        }
+    }
+}
