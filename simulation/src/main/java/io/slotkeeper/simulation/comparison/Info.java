@@ -55,6 +55,17 @@ record Info(Map<String, String> fields) {
                 fields.get("run_id"),
                 fields.get("master_replid"),
                 former.chars().allMatch(c -> c == '0') ? "" : former,
-                number(isReplica() ? "slave_repl_offset" : "master_repl_offset", 0));
+                offset());
+    }
+
+    /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
+    private long offset() {
+        boolean own = !isReplica() || (fields.get("redis_version").startsWith("6.") && fields.containsKey("db0"));
+        return number(own ? "master_repl_offset" : "slave_repl_offset", 0);
+    }
+
+    /** Its append-only file does not hold its data yet, as after a full copy. */
+    boolean isRewriting() {
+        return number("aof_rewrite_in_progress", 0) + number("aof_rewrite_scheduled", 0) > 0;
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.comparison;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import java.util.List;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One server of {@link RealNodes}. */
@@ -72,7 +73,7 @@ final class RealNode {
         probe.command("CONFIG", "SET", "repl-diskless-sync-delay", held ? LONG_SECONDS : "0");
         if (!stalled && probe.info("rdb_bgsave_in_progress").equals("1")) {
             // The process that sends the copy keeps its delay, and before Redis 7.2 the replicas' connections open.
-            ProcessHandle.of(server.pid()).ifPresent(own -> own.children().forEach(ProcessHandle::destroyForcibly));
+            children().forEach(ProcessHandle::destroyForcibly);
             probe.command("CLIENT", "KILL", "TYPE", "replica");
         }
     }
@@ -88,9 +89,18 @@ final class RealNode {
         }
     }
 
+    /** With its child: one that is stalled would keep its connections open for minutes. */
     void kill() {
+        List<ProcessHandle> children = children();
         server.close();
+        children.forEach(ProcessHandle::destroyForcibly);
         probe.close();
+    }
+
+    private List<ProcessHandle> children() {
+        return ProcessHandle.of(server.pid()).stream()
+                .flatMap(ProcessHandle::children)
+                .toList();
     }
 
     /** With a password that the primary does not take, the link breaks and does not come back. */

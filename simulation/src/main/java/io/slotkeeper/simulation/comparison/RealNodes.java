@@ -144,7 +144,7 @@ final class RealNodes implements Nodes {
         try {
             return Optional.of(state(node));
         } catch (JedisException e) {
-            // Not there yet, loading, or shaking hands with a node: whoever looks will look again.
+            // Not there yet, loading, writing files or shaking hands: whoever looks will look again.
             return Optional.empty();
         }
     }
@@ -155,6 +155,9 @@ final class RealNodes implements Nodes {
         List<ListedNode> views = probe.clusterNodes();
         if (views.stream().anyMatch(view -> !numbers.containsKey(view.id()))) {
             throw new JedisException("shaking hands");
+        }
+        if (info.isRewriting()) {
+            throw new JedisException("writing its files");
         }
         Map<Integer, String> known = new HashMap<>();
         views.forEach(view -> known.put(numbers.get(view.id()), known(view)));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -127,9 +128,10 @@ public final class FakeNode {
     /** Replica: it is receiving a full copy. */
     boolean copying;
 
-    long copyingNanos;
     /** Primary: its full copies begin and do not end. */
-    public boolean copiesStall;
+    boolean copiesStall;
+    /** Since when its child process is stuck in a copy. */
+    OptionalLong stuckSinceNanos = OptionalLong.empty();
     /** Replica: it can ask to go on where it stopped. */
     public boolean mayGoOn;
     /** Its primary does not let it in. */
@@ -300,6 +302,14 @@ public final class FakeNode {
     /** Replica: it is receiving a full copy, and holds what it held before. */
     public boolean isCopying() {
         return copying;
+    }
+
+    /** From now on its full copies do not end, or do again. */
+    public void stallCopies(boolean stall) {
+        copiesStall = stall;
+        if (!stall) {
+            stuckSinceNanos = OptionalLong.empty();
+        }
     }
 
     /** It does not answer. */

@@ -252,6 +252,10 @@ public final class FakeRedisCluster {
         gossip.afterStart();
     }
 
+    boolean isStuckInCopy(FakeNode primary) {
+        return replication.isStuck(primary);
+    }
+
     /** Whether replicas receive what is written to the node. */
     boolean isFollowed(FakeNode node) {
         return all.stream().anyMatch(n -> n.up && FakeReplication.isLinked(n, node));

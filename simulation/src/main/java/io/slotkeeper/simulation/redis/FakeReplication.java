@@ -7,6 +7,7 @@ import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 
 /**
@@ -69,6 +70,7 @@ final class FakeReplication {
         DataFile file = node.disk.read(node);
         node.load(file);
         node.loseLink();
+        node.stuckSinceNanos = OptionalLong.empty();
         node.holdsWhatItRead = node.role == NodeRole.PRIMARY;
         beginHistory(node, "");
         node.offset = 0;
@@ -195,12 +197,12 @@ final class FakeReplication {
     /** A replica that waits for a full copy gets it now, or begins to, unless copies are held back. */
     private boolean hasCopied(FakeNode replica, FakeNode primary) {
         if (primary.copiesStall && primary.data != null) {
-            if (replica.waiting && !primary.holdsCopiesBack() && !isCopying(primary)) {
+            if (replica.waiting && !primary.holdsCopiesBack() && !isStuck(primary)) {
                 // What it had to go on with is given up; what it holds stays until the copy is there.
                 replica.waiting = false;
                 replica.copying = true;
                 replica.holdsWhatItRead = false;
-                replica.copyingNanos = time.nanos();
+                primary.stuckSinceNanos = OptionalLong.of(time.nanos());
                 replica.mayGoOn = false;
             }
             return false;
@@ -213,14 +215,11 @@ final class FakeReplication {
         return true;
     }
 
-    /** Whether it sends a copy that has begun before: the next one begins after that. */
-    private boolean isCopying(FakeNode primary) {
-        for (FakeNode other : all) {
-            if (other.copying && other.copyingNanos < time.nanos() && isConnected(other, primary)) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether its child process is in a copy that has begun before: the next one waits. Only Valkey ends it with its last replica. */
+    boolean isStuck(FakeNode primary) {
+        return primary.stuckSinceNanos.orElse(Long.MAX_VALUE) < time.nanos()
+                && (release != Release.VALKEY
+                        || all.stream().anyMatch(other -> other.up && other.copying && isConnected(other, primary)));
     }
 
     private static boolean mayGoOn(FakeNode replica, FakeNode primary) {

@@ -84,7 +84,7 @@ public final class SimulatedNodes {
 
     /** {@code SAVE}. Returns whether the node does it: not while it sends full copies. */
     public boolean save(int node) {
-        boolean free = count(other -> other.copying && other.follows(nodes.get(node))) == 0;
+        boolean free = !redis.isStuckInCopy(nodes.get(node));
         if (free) {
             nodes.get(node).disk.save(nodes.get(node));
         }
@@ -107,7 +107,7 @@ public final class SimulatedNodes {
 
     public void start(int node, boolean empty) {
         nodes.get(node).lockedOut = false;
-        nodes.get(node).copiesStall = false;
+        nodes.get(node).stallCopies(false);
         redis.start(nodes.get(node), empty);
     }
 
@@ -158,7 +158,7 @@ public final class SimulatedNodes {
                     .forEach(FakeNode::disconnect);
         }
         nodes.get(node).syncHeld = held;
-        nodes.get(node).copiesStall = stalled;
+        nodes.get(node).stallCopies(stalled);
     }
 
     /** Whether the primary refuses the replica's password. */

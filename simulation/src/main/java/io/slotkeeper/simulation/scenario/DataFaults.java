@@ -92,8 +92,8 @@ final class DataFaults {
     static String stallCopies(Storm storm, Fault fault) {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
-        node.copiesStall = true;
-        storm.later(fault.lastsMillis(), "full copies of " + agent.name() + " go on", () -> node.copiesStall = false);
+        node.stallCopies(true);
+        storm.later(fault.lastsMillis(), "full copies of " + agent.name() + " go on", () -> node.stallCopies(false));
         return "full copies of " + agent.name() + " do not end";
     }
 
