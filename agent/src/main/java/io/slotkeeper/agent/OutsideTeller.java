@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -17,7 +18,7 @@ final class OutsideTeller {
     private final Lines lines;
     private final NodeWatch node;
     private final AgentOptions options;
-    private long timer = -1;
+    private Optional<Rhythm> rhythm = Optional.empty();
 
     OutsideTeller(Vertx vertx, Lines lines, NodeWatch node, AgentOptions options) {
         this.vertx = vertx;
@@ -27,11 +28,11 @@ final class OutsideTeller {
     }
 
     void start() {
-        timer = vertx.setPeriodic(TELL_MILLIS, tick -> tell());
+        rhythm = Optional.of(Rhythm.join(vertx, TELL_MILLIS, this::tell));
     }
 
     void stop() {
-        vertx.cancelTimer(timer);
+        rhythm.ifPresent(Rhythm::stop);
     }
 
     private void tell() {

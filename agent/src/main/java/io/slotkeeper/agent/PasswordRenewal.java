@@ -3,7 +3,9 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.bus.Rhythm;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ final class PasswordRenewal {
     private final NodeWatch node;
     private final Secret password;
     private String refusal = "";
-    private long timer = -1;
+    private Optional<Rhythm> rhythm = Optional.empty();
 
     PasswordRenewal(Vertx vertx, NodeWatch node, Credentials credentials) {
         this.vertx = vertx;
@@ -28,11 +30,11 @@ final class PasswordRenewal {
     }
 
     void start() {
-        timer = vertx.setPeriodic(LOOK_MILLIS, tick -> look());
+        rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
     }
 
     void stop() {
-        vertx.cancelTimer(timer);
+        rhythm.ifPresent(Rhythm::stop);
     }
 
     private void look() {

@@ -102,6 +102,10 @@ final class HazelcastConfiguration {
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(NEVER_MILLIS);
         PROPERTIES.forEach(config::setProperty);
         FEW_THREADS.forEach(config::setProperty);
+        if (self.role() == BusMember.Role.AGENT) {
+            // Each goes to every member.
+            config.setProperty("hazelcast.heartbeat.interval.seconds", "2");
+        }
         config.getMemberAttributeConfig()
                 .setAttribute(AddressNames.MEMBER_NAME, self.name())
                 .setAttribute(AddressNames.MEMBER_ROLE, self.role().name().toLowerCase(Locale.ROOT))

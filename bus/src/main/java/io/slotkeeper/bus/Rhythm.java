@@ -6,9 +6,12 @@ import java.util.function.LongSupplier;
 /**
  * Runs something again and again on the context where it was started. Beats that fall into a time in which the process is not run are left
  * out: a periodic timer of Vert.x makes up for all of them at once, when there is least time for it.
+ *
+ * <p>All rhythms of a process count from one moment, so that their beats fall together: at rest, to be woken costs more than the work.
  */
 public final class Rhythm {
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long ORIGIN_NANOS = System.nanoTime();
 
     private final Vertx vertx;
     private final LongSupplier everyMillis;
@@ -18,11 +21,11 @@ public final class Rhythm {
     private long timer = -1;
     private boolean ended;
 
-    private Rhythm(Vertx vertx, LongSupplier everyMillis, Runnable beat) {
+    private Rhythm(Vertx vertx, LongSupplier everyMillis, Runnable beat, long dueNanos) {
         this.vertx = vertx;
         this.everyMillis = everyMillis;
         this.beat = beat;
-        this.dueNanos = System.nanoTime();
+        this.dueNanos = dueNanos;
     }
 
     /**
@@ -40,9 +43,25 @@ public final class Rhythm {
      * @param everyMillis asked at each beat for the time to the next
      */
     public static Rhythm start(Vertx vertx, LongSupplier everyMillis, Runnable beat) {
-        Rhythm rhythm = new Rhythm(vertx, everyMillis, beat);
+        Rhythm rhythm = new Rhythm(vertx, everyMillis, beat, System.nanoTime());
         rhythm.plan();
         return rhythm;
+    }
+
+    /**
+     * Begins with a beat within the time that lies between two.
+     *
+     * @param everyMillis from one to the next, at least 1
+     */
+    public static Rhythm join(Vertx vertx, long everyMillis, Runnable beat) {
+        Rhythm rhythm = new Rhythm(vertx, () -> everyMillis, beat, after(System.nanoTime(), everyMillis));
+        rhythm.plan();
+        return rhythm;
+    }
+
+    private static long after(long nanos, long everyMillis) {
+        long everyNanos = everyMillis * NANOS_PER_MILLI;
+        return nanos + everyNanos - (nanos - ORIGIN_NANOS) % everyNanos;
     }
 
     private void plan() {
@@ -55,9 +74,7 @@ public final class Rhythm {
             return;
         }
         lastDueNanos = dueNanos;
-        long late = System.nanoTime() - dueNanos;
-        long everyNanos = everyMillis.getAsLong() * NANOS_PER_MILLI;
-        dueNanos += everyNanos * (1 + Math.max(0, late) / everyNanos);
+        dueNanos = after(dueNanos + Math.max(0, System.nanoTime() - dueNanos), everyMillis.getAsLong());
         // First: a beat that fails must not be the last.
         plan();
         beat.run();

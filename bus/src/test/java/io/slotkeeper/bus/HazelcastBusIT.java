@@ -76,6 +76,17 @@ class HazelcastBusIT {
             HazelcastInternals.endIdleWork(member);
             Awaitility.await()
                     .untilAsserted(() -> assertThat(regular(scheduler)).isEqualTo(tasks - 1));
+            ScheduledThreadPoolExecutor metrics =
+                    HazelcastInternals.metricsScheduler(member).orElseThrow();
+            Awaitility.await().untilAsserted(() -> {
+                // Its second thread may have been at a task the first time.
+                HazelcastInternals.endIdleWork(member);
+                assertThat(metrics.getQueue().stream()
+                                .filter(task -> task instanceof RunnableScheduledFuture<?> scheduled
+                                        && scheduled.isPeriodic()
+                                        && !scheduled.isCancelled()))
+                        .isEmpty();
+            });
         } finally {
             member.shutdown();
         }

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.declare.DeclaredKeeper;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -44,7 +45,7 @@ public final class ConditionReporter {
     private long toldNanos;
     private long readNanos;
     private boolean asking;
-    private long timer = -1;
+    private Optional<Rhythm> rhythm = Optional.empty();
 
     public ConditionReporter(
             Vertx vertx,
@@ -63,11 +64,11 @@ public final class ConditionReporter {
 
     public void start() {
         startedNanos = System.nanoTime();
-        timer = vertx.setPeriodic(LOOK_MILLIS, id -> look());
+        rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
     }
 
     public void stop() {
-        vertx.cancelTimer(timer);
+        rhythm.ifPresent(Rhythm::stop);
     }
 
     private void look() {

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -55,7 +56,7 @@ public final class LoadReporter {
     private Optional<Counters> before = Optional.empty();
     private long slowestNanos;
     private boolean asking;
-    private long timer = -1;
+    private Optional<Rhythm> rhythm = Optional.empty();
 
     /**
      * What the server has counted since it started.
@@ -72,11 +73,11 @@ public final class LoadReporter {
     }
 
     public void start() {
-        timer = vertx.setPeriodic(TELL_MILLIS, id -> look());
+        rhythm = Optional.of(Rhythm.join(vertx, TELL_MILLIS, this::look));
     }
 
     public void stop() {
-        vertx.cancelTimer(timer);
+        rhythm.ifPresent(Rhythm::stop);
     }
 
     /** The node took so long to answer. */
