@@ -74,6 +74,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private Optional<ConnectFailure> obstacle = Optional.empty();
 
     private long fullProbeAt;
+    /** When an empty node's view of the cluster last changed: it joins, and more follows, of which the light probe shows nothing. */
+    private long unsettledAt = System.nanoTime();
+
     private long nextLook = -1;
     private long excusedUntil = System.nanoTime();
     /** On this connection something was answered. */
@@ -198,7 +201,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         answered = true;
         osProcess.answered();
         if (outcome.complete()) {
+            Optional<Long> digest = view.map(NodeView::viewDigest);
             view = probe.view();
+            if (view.filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
+                    .isPresent()) {
+                unsettledAt = System.nanoTime();
+            }
             if (probeReplies.size() == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
                 view.ifPresent(fencedCopies::seen);
             }
@@ -341,7 +349,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private NodeProbe.Depth depth(long now) {
-        return now - fullProbeAt >= FULL_PROBE_NANOS ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
+        boolean full = now - fullProbeAt >= FULL_PROBE_NANOS || now - unsettledAt < FULL_PROBE_NANOS;
+        return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 
     private void watchProcess(long now) {

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 
 /**
  * A whole cluster inside one process and its children. {@link #start()} does, in this order: binary, ports, data
- * directory (nothing runs yet), coordinators, agents and Redis processes side by side, wait until every shard takes writes.
+ * directory (nothing runs yet), Redis processes, coordinators and agents side by side, wait until every shard takes writes.
  * {@link #close()} undoes it backwards, also after half a start. Used by one thread, except {@link #close()}.
  */
 public final class QuickstartCluster implements AutoCloseable {
@@ -77,9 +77,11 @@ public final class QuickstartCluster implements AutoCloseable {
      */
     void start() {
         prepare();
+        // First: a node takes no write in its first two seconds.
+        nodes.start();
         startCoordinators();
         startAgents();
-        startNodes();
+        awaitNodes();
         awaitParts();
         new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await();
         directory.markFormed();
@@ -130,10 +132,9 @@ public final class QuickstartCluster implements AutoCloseable {
         narrator.tell("certificates in " + directory.certificates());
     }
 
-    private void startNodes() {
+    private void awaitNodes() {
         Topology topology = settings.topology();
-        RedisNodes children = nodes;
-        children.start();
+        nodes.awaitAnswering();
         narrator.tell(topology.size() + " Redis nodes up on ports " + topology.redisPort() + "-"
                 + (topology.redisPort() + topology.size() - 1));
     }

@@ -50,16 +50,20 @@ final class RedisNodes implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts all, then waits until all answer.
-     *
-     * @throws RedisProcessException if one does not
-     */
+    /** Starts all. */
     void start() {
         servers.forEach(server -> {
             server.start();
             watch(server);
         });
+    }
+
+    /**
+     * Waits until all answer.
+     *
+     * @throws RedisProcessException if one does not
+     */
+    void awaitAnswering() {
         servers.forEach(server -> server.awaitAnswering(ANSWER_TIMEOUT));
     }
 

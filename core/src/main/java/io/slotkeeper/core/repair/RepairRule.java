@@ -114,7 +114,9 @@ enum RepairRule {
             "it was introduced to them",
             c -> c.reported().knownNodes() < c.expectedNodes()
                     && c.reported().knownNodes() < c.nodesToMeet().count()
-                    && c.mayMeet(),
+                    && c.mayMeet()
+                    // A replica that finds copies held back gets its own up to a second later.
+                    && !(c.isForming() && holdsSyncInVain(c)),
             RepairRule::meetAll),
     REINTRODUCE(
             "ADDRESS_CHANGED",
