@@ -57,9 +57,6 @@ import org.slf4j.LoggerFactory;
 public final class Coordinator {
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
     private static final int HTTP_EVENT_LOOPS = 2;
-    /** The JVM compiles a method when it has been called 256 times, and later while it has much else to compile. */
-    private static final int REHEARSED_ROUNDS = 400;
-
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_POLL_MILLIS = 20;
     /** Name of a Raft group of one; larger ones draw theirs. */
@@ -116,12 +113,17 @@ public final class Coordinator {
         Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> onStop(bus::close));
         // Beside it, since it waits for others most of the time; not later, when it may lead and leases need the
         // processor.
-        Future<Integer> rehearsing = Blocking.call("rehearse", () -> Rehearsal.play(REHEARSED_ROUNDS));
+        Future<Integer> rehearsing = Blocking.call("rehearse", () -> Rehearsal.play(rehearsedRounds()));
         Future<ClusterBus> ready = Future.join(joining, rehearsing)
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
                 .onSuccess(this::guard)
                 .map(v -> joining.result());
         return alone ? startAlone(ready) : ready.compose(this::startInGroup);
+    }
+
+    /** The JVM compiles a method when it has been called 256 times, and later while it has much else to compile, as now. */
+    private int rehearsedRounds() {
+        return 1 + options.control().warmUpRounds() * 4 / 3;
     }
 
     private void follow(ClusterIdentity identity) {

@@ -122,7 +122,7 @@ class GroupChangeIT {
                 Optional.empty(),
                 TopologyOptions.OFF,
                 NotifyOptions.NONE,
-                ControlOptions.of(new ClusterSettings(1, 0))));
+                ControlOptions.of(new ClusterSettings(1, 0)).withWarmUpRounds(3)));
     }
 
     private void run(Coordinator.Start starting) throws Exception {

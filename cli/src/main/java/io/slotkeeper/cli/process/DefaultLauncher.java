@@ -15,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Starts the real coordinator and agents. */
 public final class DefaultLauncher implements ProcessLauncher {
+    /** A property of the JVM. With 0 a coordinator starts with half the processor time, and its first failovers take longer. */
+    private static final String WARM_UP_ROUNDS = "slotkeeper.warm-up-rounds";
+
     @Override
     public Starting startCoordinator(CoordinatorSettings settings) {
         try {
@@ -49,6 +52,7 @@ public final class DefaultLauncher implements ProcessLauncher {
         ControlOptions control = usual.withFailover(usual.failover()
                         .withMinIntervalMillis(wanted.failoverMinInterval().toMillis())
                         .withPromotePartitioned(wanted.silence().promotePartitioned()))
+                .withWarmUpRounds(Integer.getInteger(WARM_UP_ROUNDS, usual.warmUpRounds()))
                 .withAdopt(wanted.adopt())
                 .withPolicies(new Policies(
                         wanted.silence().writeSafety(),
