@@ -147,6 +147,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>class-path-of-agents</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.slotkeeper.cli.AgentClassPath" classpath="${project.build.directory}/lib/slotkeeper.jar" fork="true" failonerror="true">
+                  <arg file="${project.build.directory}/lib/slotkeeper.jar"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- After the jar. Where no cluster can be started the build is good all the same: servers only start more slowly. -->
             <id>class-archives</id>
             <phase>package</phase>

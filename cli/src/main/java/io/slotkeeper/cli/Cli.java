@@ -85,7 +85,10 @@ public final class Cli {
 
     /** With the command that these words begin with; with all of them if they begin with none, or with one that looks at the others. */
     static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
-        List<Entry> all = commands(launcher, environment);
+        // An agent keeps what it has loaded, so the other commands are not even looked at.
+        List<Entry> all = words.length > 0 && words[0].equals("agent")
+                ? List.of(agent(launcher))
+                : commands(launcher, environment);
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
@@ -140,6 +143,10 @@ public final class Cli {
         }
     }
 
+    private static Entry agent(ProcessLauncher launcher) {
+        return new Entry(AgentCommand.class, () -> new AgentCommand(launcher));
+    }
+
     private static List<Entry> commands(ProcessLauncher launcher, Map<String, String> environment) {
         return List.of(
                 new Entry(QuickstartCommand.class, () -> new QuickstartCommand(launcher)),
@@ -148,7 +155,7 @@ public final class Cli {
                 new Entry(CoordinatorListCommand.class, CoordinatorListCommand::new),
                 new Entry(CoordinatorAddCommand.class, CoordinatorAddCommand::new),
                 new Entry(CoordinatorRemoveCommand.class, CoordinatorRemoveCommand::new),
-                new Entry(AgentCommand.class, () -> new AgentCommand(launcher)),
+                agent(launcher),
                 new Entry(StatusCommand.class, StatusCommand::new),
                 new Entry(SlotsCommand.class, SlotsCommand::new),
                 new Entry(NodesCommand.class, NodesCommand::new),

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class SlotkeeperJvm {
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
-    /** Those of every command. The compiler's first tier only, since many JVMs start at once on few cores. */
+    /** Those of every command. The compiler's first tier only and hardly a warm-up, since many JVMs start at once on few cores. */
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -31,6 +31,7 @@ public final class SlotkeeperJvm {
             "-Xlog:cds+dynamic=off",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0",
+            "-Dslotkeeper.warm-up-rounds=3",
             "-Dvertx.disableDnsResolver=true",
             "-Dio.netty.jfr.enabled=false",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
@@ -100,10 +101,7 @@ public final class SlotkeeperJvm {
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock held = channel.lock()) {
                 if (held.isValid() && !Files.exists(archive)) {
-                    Path unfinished = Path.of("target", "servers.jsa");
-                    Files.deleteIfExists(unfinished);
-                    write(unfinished.toAbsolutePath());
-                    Files.move(unfinished, archive);
+                    write(archive.toAbsolutePath());
                 }
                 return archive.toAbsolutePath();
             } catch (IOException e) {
@@ -120,8 +118,8 @@ public final class SlotkeeperJvm {
         }
 
         private static void write(Path archive) throws IOException {
-            List<String> command = java(List.of("-XX:ArchiveClassesAtExit=" + archive));
-            command.addAll(List.of("-cp", classPath(), MAIN, "rehearse"));
+            List<String> command = java(List.of("-XX:DumpLoadedClassList=" + archive + ".classes"));
+            command.addAll(List.of("-cp", classPath(), MAIN, "rehearse", "--archive=" + archive));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(Path.of("target", "rehearse.log").toFile());

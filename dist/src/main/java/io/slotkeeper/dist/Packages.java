@@ -1,5 +1,6 @@
 package io.slotkeeper.dist;
 
+import io.slotkeeper.cli.AgentClassPath;
 import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.process.DefaultLauncher;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class Packages {
+    private static final String MAIN = "io.slotkeeper.cli.Main";
     private static final String HOME = "usr/share/slotkeeper/";
     /** Below {@code lib}; the class path names them also where they are missing. */
     private static final String KUBERNETES = "kubernetes/";
@@ -83,7 +85,11 @@ public final class Packages {
     private FileTree program() throws IOException {
         FileTree files = tree().copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.PROGRAM)
                 .add("lib/version", version + "\n")
-                .add("lib/slotkeeper.jar", FileTree.TEXT, ClassPathJar.of(classPath(), "io.slotkeeper.cli.Main"));
+                .add("lib/slotkeeper.jar", FileTree.TEXT, ClassPathJar.of(classPath(), MAIN))
+                .add(
+                        "lib/" + AgentClassPath.JAR,
+                        FileTree.TEXT,
+                        ClassPathJar.of(AgentClassPath.within(classPath()), MAIN));
         libraries.forEach(library -> files.add("lib/" + library.file(), FileTree.TEXT, library.content()));
         return files;
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
+import io.slotkeeper.cli.AgentClassPath;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.File;
 import java.io.IOException;
@@ -41,13 +42,19 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         command.addAll(commonOptions());
         command.addAll(archive(args.get(0)));
         command.add("-Djava.io.tmpdir=" + directory);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.slotkeeper.cli.Main"));
+        boolean agent = args.get(0).equals("agent");
+        String classPath = System.getProperty("java.class.path");
+        command.addAll(List.of("-cp", agent ? AgentClassPath.of(classPath) : classPath, "io.slotkeeper.cli.Main"));
         command.addAll(args);
         Path output = directory.resolve(name + ".out");
         Path errors = directory.resolve(name + ".err");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
+        if (agent) {
+            builder.environment().put("MALLOC_ARENA_MAX", "1");
+        }
         try {
-            Process process = ProcessReaper.start(
-                    new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile()));
+            Process process = ProcessReaper.start(builder);
             return new ChildJvm(name, process, output, errors);
         } catch (IOException e) {
             throw new BenchFailure(name + " cannot be started: " + e.getMessage() + ". Check JAVA_HOME.", e);

@@ -11,9 +11,12 @@ final class LauncherOptions {
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=64m",
             "-Xms8m",
-            "-Xmn4m",
+            "-Xmn2m",
             "-Xmx48m",
-            "-Xss512k");
+            "-Xss512k",
+            "-XX:StringTableSize=4096",
+            "-XX:ReservedCodeCacheSize=24m",
+            "-Dsun.reflect.inflationThreshold=1000000");
     static final List<String> COORDINATOR = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",

@@ -2,7 +2,6 @@ package io.slotkeeper.cli.output;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
@@ -17,13 +16,6 @@ import org.slf4j.Logger;
  * {@code -Dlogback.configurationFile}) gets that one.
  */
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
-    /** The context's property with the pattern of a line. */
-    public static final String PATTERN = "LOG_PATTERN";
-
-    /** Fields of the context are shown when present only. */
-    private static final String LINE = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0}" + field("cluster")
-            + field("shard") + field("node") + field("term") + field("version") + " - %msg%n";
-
     private static final Map<String, Level> LEVELS = Map.ofEntries(
             Map.entry(Logger.ROOT_LOGGER_NAME, Level.WARN),
             Map.entry("io.slotkeeper", Level.INFO),
@@ -49,16 +41,11 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         if (hasOther()) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        logs.putProperty(PATTERN, LINE);
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setContext(logs);
-        encoder.setPattern(LINE);
-        encoder.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(logs);
         console.setName("console");
         console.setTarget("System.err");
-        console.setEncoder(encoder);
+        console.setEncoder(LogLine.encoder(logs));
         console.start();
         logs.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
         LEVELS.forEach((name, level) -> logs.getLogger(name).setLevel(level));
@@ -69,9 +56,5 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         ClassLoader classes = LogConfigurator.class.getClassLoader();
         return System.getProperty("logback.configurationFile") != null
                 || Stream.of("logback-test.xml", "logback.xml").anyMatch(file -> classes.getResource(file) != null);
-    }
-
-    private static String field(String name) {
-        return "%replace(%mdc{" + name + "}){'(.+)',' " + name + "=$1'}";
     }
 }

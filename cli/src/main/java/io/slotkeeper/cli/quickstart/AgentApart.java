@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.quickstart;
 
+import io.slotkeeper.cli.AgentClassPath;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.Main;
@@ -10,10 +11,7 @@ import io.slotkeeper.cli.process.RunningPart;
 import io.slotkeeper.cli.process.Starting;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +21,11 @@ import java.util.concurrent.TimeUnit;
  * coordinators need besides. The rest is left to another launcher.
  */
 final class AgentApart implements ProcessLauncher {
-    private static final String NOTES_CLASSES = "-XX:ArchiveClassesAtExit=";
-    private static final long ARCHIVE_SECONDS = 60;
+    private static final long END_SECONDS = 30;
 
     private final ProcessLauncher others;
     private final Path archive;
-    private final Path unfinished;
+    private final String classPath = AgentClassPath.of(System.getProperty("java.class.path"));
     private final int clusterPort;
     private Process process;
 
@@ -41,7 +38,6 @@ final class AgentApart implements ProcessLauncher {
     AgentApart(ProcessLauncher others, Path archive, int clusterPort) {
         this.others = others;
         this.archive = archive;
-        this.unfinished = archive.resolveSibling(archive.getFileName() + ".new");
         this.clusterPort = clusterPort;
     }
 
@@ -64,19 +60,15 @@ final class AgentApart implements ProcessLauncher {
 
     private RunningPart both(RunningPart together) {
         return () -> {
-            process.destroy();
+            // What it would load in order to stop need not stay in its memory.
+            process.destroyForcibly();
             return together.stop();
         };
     }
 
     private void run(AgentSettings agent) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> !option.startsWith(NOTES_CLASSES))
-                .forEach(command::add);
-        command.add(NOTES_CLASSES + unfinished);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> command = new ArrayList<>(ClassArchive.listingJvm(archive));
+        command.addAll(List.of("-cp", classPath, Main.class.getName()));
         command.addAll(List.of(
                 "agent",
                 "--name=" + agent.name(),
@@ -85,7 +77,6 @@ final class AgentApart implements ProcessLauncher {
                 "--cluster-port=" + clusterPort,
                 "--seeds=" + String.join(",", agent.membership().seeds())));
         try {
-            Files.deleteIfExists(unfinished);
             process = ProcessReaper.start(new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD));
@@ -94,18 +85,16 @@ final class AgentApart implements ProcessLauncher {
         }
     }
 
-    /** Waits until the agent has ended and its classes are noted; it was told to stop before. */
-    void awaitArchive() {
+    /** Waits until the agent has ended, as it does with the cluster, and begins to archive its classes. */
+    ClassArchive archive() {
         try {
-            if (process == null || !process.waitFor(ARCHIVE_SECONDS, TimeUnit.SECONDS)) {
-                throw new CommandFailure(ExitCode.FAILED, "The agent's classes were not noted in time.");
+            if (process == null || !process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+                throw new CommandFailure(ExitCode.FAILED, "The agent did not end in time.");
             }
-            Files.move(unfinished, archive, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The agent's classes are not noted in " + archive + ": " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while the agent's classes were noted.", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while the agent ended.", e);
         }
+        return ClassArchive.begin(archive, classPath);
     }
 }

@@ -1,10 +1,9 @@
 package io.slotkeeper.cli.quickstart;
 
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
-import io.slotkeeper.cli.output.LogConfigurator;
+import io.slotkeeper.cli.output.LogLine;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,15 +16,11 @@ final class QuickstartLog {
     static void writeTo(Path directory) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-            PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-            encoder.setContext(context);
-            encoder.setPattern(context.getProperty(LogConfigurator.PATTERN));
-            encoder.start();
             FileAppender<ILoggingEvent> file = new FileAppender<>();
             file.setContext(context);
             file.setName("file");
             file.setFile(directory.resolve("slotkeeper.log").toString());
-            file.setEncoder(encoder);
+            file.setEncoder(LogLine.encoder(context));
             file.start();
             root.detachAndStopAllAppenders();
             root.addAppender(file);

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,7 +32,7 @@ import redis.clients.jedis.HostAndPort;
 
 /**
  * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
- * switches over twice and loses a primary, then stops. The launcher has the JVM note the classes that this loads ({@code -XX:ArchiveClassesAtExit}):
+ * switches over twice and loses a primary, then stops. The classes that this loads go into archives: from these,
  * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Agents have an
  * archive of their own, since what is in it stays in memory.
  */
@@ -55,6 +56,13 @@ public final class RehearseCommand implements Callable<Integer> {
 
     @Spec
     CommandSpec spec;
+
+    @Option(
+            names = "--archive",
+            paramLabel = "FILE",
+            description =
+                    "Notes the classes of this JVM here. It must list them in FILE.classes (-XX:DumpLoadedClassList).")
+    Path archive;
 
     @Option(
             names = "--agents-archive",
@@ -86,8 +94,14 @@ public final class RehearseCommand implements Callable<Integer> {
         } finally {
             cluster.close();
         }
-        apart.ifPresent(AgentApart::awaitArchive);
+        Stream.of(Optional.ofNullable(archive).map(RehearseCommand::archiveOwn), apart.map(AgentApart::archive))
+                .flatMap(Optional::stream)
+                .forEach(ClassArchive::await);
         return ExitCode.OK.code();
+    }
+
+    private static ClassArchive archiveOwn(Path file) {
+        return ClassArchive.begin(file, System.getProperty("java.class.path"));
     }
 
     private static void changeSomething(CoordinatorClient client) {

@@ -1,0 +1,96 @@
+package io.slotkeeper.cli.quickstart;
+
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.testkit.ProcessReaper;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A class-data archive that a JVM of its own writes, of the classes that another one has listed. Unlike one that a JVM writes as it
+ * exits, it holds the classes of the JDK and of old libraries too, and needs no archive of the JDK.
+ */
+final class ClassArchive {
+    private static final String LISTS_CLASSES = "-XX:DumpLoadedClassList=";
+    private static final long WRITING_SECONDS = 120;
+
+    private final Path file;
+    private final Path unfinished;
+    private final Process writer;
+
+    private ClassArchive(Path file, String classPath) throws IOException {
+        this.file = file;
+        this.unfinished = beside(file, ".new");
+        Files.deleteIfExists(unfinished);
+        this.writer = ProcessReaper.start(new ProcessBuilder(
+                        java(),
+                        "-XX:+UseSerialGC",
+                        "-Xshare:dump",
+                        "-XX:SharedClassListFile=" + list(file),
+                        "-XX:SharedArchiveFile=" + unfinished,
+                        "-cp",
+                        classPath)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
+    }
+
+    /**
+     * Begins to write it, of the classes that were listed for it.
+     *
+     * @param classPath of those who will use the archive
+     */
+    static ClassArchive begin(Path file, String classPath) {
+        try {
+            return new ClassArchive(file, classPath);
+        } catch (IOException e) {
+            throw failure(file, e.toString(), e);
+        }
+    }
+
+    /** The start of a command line: a JVM like this one, which lists its classes for that archive. */
+    static List<String> listingJvm(Path file) {
+        Stream<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !option.startsWith(LISTS_CLASSES));
+        return Stream.concat(Stream.of(java(), LISTS_CLASSES + list(file)), options)
+                .toList();
+    }
+
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    private static Path list(Path file) {
+        return beside(file, ".classes");
+    }
+
+    private static Path beside(Path file, String ending) {
+        return file.resolveSibling(file.getFileName() + ending);
+    }
+
+    /** Waits until it is written, and puts it in the place of the one before. */
+    void await() {
+        try {
+            if (!writer.waitFor(WRITING_SECONDS, TimeUnit.SECONDS) || writer.exitValue() != 0) {
+                writer.destroyForcibly();
+                throw failure(file, "java -Xshare:dump has failed; is there room for 100 MB?", null);
+            }
+            Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.delete(list(file));
+        } catch (IOException e) {
+            throw failure(file, e.toString(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while classes were noted in " + file + ".", e);
+        }
+    }
+
+    private static CommandFailure failure(Path file, String why, Exception cause) {
+        return new CommandFailure(ExitCode.FAILED, "The classes are not noted in " + file + ": " + why, cause);
+    }
+}
