@@ -222,4 +222,12 @@ public final class Evidence {
     static boolean withoutReplica(ShardView view) {
         return !view.anyReplica(r -> r.isUp() || (!r.agentAlive() && !r.agentLost()));
     }
+
+    /** Replicas are up beside their primary, and none of them could be promoted yet. */
+    static boolean awaitsFirstCopy(ShardView view) {
+        return view.primary().isUp()
+                && view.anyReplica(NodeSight::isUp)
+                && !view.anyReplica(
+                        r -> r.isUp() && r.view().filter(NodeView::synced).isPresent());
+    }
 }

@@ -187,6 +187,11 @@ final class Sentence {
                 + remove + " takes the lost one out.";
     }
 
+    static String awaitsFirstCopy(ShardView view) {
+        return "No replica of the shard has been in sync since it started; the loss of "
+                + view.primary().name() + " would stop it.";
+    }
+
     static String withoutReplica(ShardView view) {
         if (view.primary().isGone() || Evidence.isCutOff(view)) {
             return "No replica of the shard is up either.";

@@ -25,4 +25,17 @@ public final class ShardAnalyzer {
         }
         return findings;
     }
+
+    /**
+     * The same for the status, by which people and scripts decide whether a primary may be stopped: a replica that is up counts once it has
+     * been in sync. That takes a moment after every change of primary, so it is no entry for the history.
+     */
+    public static List<Finding> forStatus(ShardView view) {
+        List<Finding> findings = new ArrayList<>(analyze(view));
+        boolean told = findings.stream().anyMatch(finding -> finding.code() == AnalysisCode.SHARD_WITHOUT_REPLICA);
+        if (!told && view.shard().state() == ShardState.ACTIVE && Evidence.awaitsFirstCopy(view)) {
+            findings.add(new Finding(AnalysisCode.SHARD_WITHOUT_REPLICA, Sentence.awaitsFirstCopy(view)));
+        }
+        return findings;
+    }
 }

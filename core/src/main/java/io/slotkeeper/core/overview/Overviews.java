@@ -249,7 +249,7 @@ public final class Overviews {
 
     private ShardStatus shard(Shard shard) {
         ShardView view = context.view(shard);
-        List<ShardStatus.Finding> findings = ShardAnalyzer.analyze(view).stream()
+        List<ShardStatus.Finding> findings = ShardAnalyzer.forStatus(view).stream()
                 .map(f -> new ShardStatus.Finding(f.code().name(), f.text()))
                 .toList();
         LeaseTiming lease = context.leaseOf(shard.id());

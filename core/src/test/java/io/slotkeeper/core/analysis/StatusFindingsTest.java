@@ -1,0 +1,40 @@
+package io.slotkeeper.core.analysis;
+
+import static io.slotkeeper.core.analysis.AnalysisCode.REPLICA_DOWN;
+import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
+import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.gone;
+import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.ProcessState;
+import org.junit.jupiter.api.Test;
+
+class StatusFindingsTest {
+    /** Whoever took the shard for whole and stopped its primary lost all that was written since the dumps. */
+    @Test
+    void aReplicaThatWaitsForItsFirstCopyDoesNotCount() {
+        var shard = shard(up(1), sight(2, ProcessState.UP, following(2, 1, false, false)));
+
+        assertThat(ShardAnalyzer.forStatus(shard)).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEqualTo(SHARD_WITHOUT_REPLICA);
+            assertThat(finding.text()).contains("has been in sync since it started");
+        });
+        assertThat(ShardAnalyzer.analyze(shard)).as("for the history").isEmpty();
+    }
+
+    @Test
+    void oneThatIsInSyncIsEnough() {
+        var shard = shard(up(1), sight(2, ProcessState.UP, following(2, 1, false, false)), up(3));
+        assertThat(ShardAnalyzer.forStatus(shard)).isEmpty();
+    }
+
+    @Test
+    void thatNoneIsUpIsToldOnce() {
+        assertThat(ShardAnalyzer.forStatus(shard(up(1), gone(2))))
+                .extracting(Finding::code)
+                .containsExactly(REPLICA_DOWN, SHARD_WITHOUT_REPLICA);
+    }
+}
