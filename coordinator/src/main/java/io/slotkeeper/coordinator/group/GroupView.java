@@ -22,7 +22,7 @@ public final class GroupView {
     /**
      * A coordinator.
      *
-     * @param present it is a member of the cluster now
+     * @param present it is a member of the cluster now, or was just heard
      * @param http where its HTTP interface listens; empty when it has not said so: one of the first release never does
      */
     public record Member(String id, boolean present, Optional<Address> http) {}
@@ -47,7 +47,9 @@ public final class GroupView {
             Optional<Address> http = neighbours.port(voter.id()).stream()
                     .mapToObj(port -> new Address(host(voter), port))
                     .findFirst();
-            return new Member(voter.id(), present(bus).contains(voter.id()), http);
+            // Membership may split for half a minute when its oldest member ends; lines and the log go on.
+            boolean present = neighbours.isHeard(voter.id()) || present(bus).contains(voter.id());
+            return new Member(voter.id(), present, http);
         };
         voters = log::voters;
         return neighbours;

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Neighbours {
     private static final Logger LOG = LoggerFactory.getLogger(Neighbours.class);
     private static final long TELL_MILLIS = 2000;
+    private static final long LATELY_NANOS = TimeUnit.MILLISECONDS.toNanos(TELL_MILLIS * 3 / 2);
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
@@ -84,6 +85,12 @@ public final class Neighbours {
     OptionalInt port(String coordinator) {
         Heard one = heard.get(coordinator);
         return one != null && one.counts() ? OptionalInt.of(one.address().port()) : OptionalInt.empty();
+    }
+
+    /** Whether its last message is not overdue. */
+    boolean isHeard(String coordinator) {
+        Heard one = heard.get(coordinator);
+        return one != null && System.nanoTime() - one.nanos() <= LATELY_NANOS;
     }
 
     public void stop() {

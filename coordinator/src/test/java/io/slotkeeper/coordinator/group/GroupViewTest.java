@@ -1,0 +1,62 @@
+package io.slotkeeper.coordinator.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.bus.ClusterBus;
+import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.coordinator.consensus.Voter;
+import io.slotkeeper.core.codec.BinaryOutput;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.vertx.core.Vertx;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class GroupViewTest {
+    private static final List<Voter> VOTERS =
+            List.of(new Voter("c1", "127.0.0.1:6701"), new Voter("c2", "127.0.0.1:6702"));
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    /** Real members split by chance only. */
+    @Test
+    void aCoordinatorThatMembershipHasLostIsNotAwayWhileItIsHeard() {
+        Lines lines = new LineStation(vertx).lines();
+        GroupView view = new GroupView(VOTERS);
+        view.start(
+                answering(ClusterBus.class, Map.of("vertx", vertx, "lines", lines, "members", List.of())),
+                answering(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
+                8080);
+        assertThat(view.absence()).isPresent();
+
+        byte[] told = new BinaryOutput()
+                .putText("c2")
+                .putText("127.0.0.1")
+                .putInt(8081)
+                .toByteArray();
+        await().until(() -> {
+            lines.send(AddressNames.HTTP, told);
+            return view.absence().isEmpty();
+        });
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> view.absence().isPresent());
+    }
+
+    private static <T> T answering(Class<T> type, Map<String, Object> answers) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (self, method, arguments) -> answers.get(method.getName())));
+    }
+}
