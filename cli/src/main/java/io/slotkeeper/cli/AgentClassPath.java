@@ -36,7 +36,7 @@ public final class AgentClassPath {
         Attributes main = manifest.getMainAttributes();
         main.put(Attributes.Name.CLASS_PATH, within(main.getValue(Attributes.Name.CLASS_PATH)));
         try (OutputStream out = Files.newOutputStream(program.resolveSibling(JAR))) {
-            new JarOutputStream(out, manifest).finish();
+            new JarOutputStream(out, manifest).close();
         }
     }
 
