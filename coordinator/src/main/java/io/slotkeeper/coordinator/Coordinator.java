@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -219,7 +220,7 @@ public final class Coordinator {
         Enrolment enrolment = new Enrolment(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
-                .compose(v -> alone ? Future.succeededFuture() : catchUp(vertx, consensus))
+                .compose(v -> catchUp(vertx, alone ? control::leads : consensus::caughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
@@ -272,14 +273,14 @@ public final class Coordinator {
     /**
      * Serves nobody before this coordinator knows what its leader knows: the map must not go back in the eyes of those who
      * come from another one. Without a leader there is nothing to wait for; but a leader may take some seconds to find one that
-     * comes back, on a busy machine more than three.
+     * comes back, on a busy machine more than three. One that is alone has taken its whole log in when it leads.
      */
-    private Future<Void> catchUp(Vertx vertx, ConsensusLog consensus) {
+    private Future<Void> catchUp(Vertx vertx, BooleanSupplier knowsAll) {
         Promise<Void> caughtUp = Promise.promise();
         long deadline = System.nanoTime() + CATCH_UP_NANOS;
         vertx.setPeriodic(CATCH_UP_POLL_MILLIS, timer -> {
             boolean late = System.nanoTime() - deadline > 0;
-            if (consensus.caughtUp() || late) {
+            if (knowsAll.getAsBoolean() || late) {
                 vertx.cancelTimer(timer);
                 if (late) {
                     LOG.warn("Coordinator {} serves without having heard of a leader.", options.id());
