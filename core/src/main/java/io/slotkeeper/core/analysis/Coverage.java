@@ -2,6 +2,7 @@ package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
@@ -116,6 +117,19 @@ public enum Coverage {
             return AWAITED;
         }
         return newestElection(winner) < newestElection(primary) ? LESS : ALL;
+    }
+
+    /** Both have restarted, and neither's data is known to be newer: but the primary has served since, and notes nothing before it may feed others. */
+    public static boolean isAsGood(NodeSight primary, NodeSight winner) {
+        NodeView mine = primary.view().orElseThrow();
+        NodeView theirs = winner.view().orElseThrow();
+        return mine.syncHeld()
+                && mine.config().syncDelaySeconds() != NodeConfig.DELAY_OF_ELECTED
+                && theirs.isUnproven()
+                && theirs.fenced()
+                && mine.keys() > 0
+                && !mine.replicationId().equals(theirs.replicationId())
+                && of(primary, winner) == ALL;
     }
 
     private static long newestElection(NodeSight node) {

@@ -19,7 +19,6 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.record.ClusterState;
@@ -149,7 +148,7 @@ public final class Failovers {
         Coverage coverage = successor.view().filter(NodeView::isUnproven).isPresent()
                 ? Coverage.of(successor, view.primary())
                 : Coverage.ofWinner(successor, view.primary());
-        if (coverage == Coverage.LESS || (coverage == Coverage.ALL && isAsGood(view.primary(), successor))) {
+        if (coverage == Coverage.LESS || (coverage == Coverage.ALL && Coverage.isAsGood(view.primary(), successor))) {
             elect(
                     view,
                     view.primary(),
@@ -158,19 +157,6 @@ public final class Failovers {
         } else if (coverage != Coverage.AWAITED) {
             adopt(view, successor);
         }
-    }
-
-    /** Both have restarted, and neither's data is known to be newer: but the primary has served since, and notes nothing before it may feed others. */
-    private static boolean isAsGood(NodeSight primary, NodeSight winner) {
-        NodeView mine = primary.view().orElseThrow();
-        NodeView theirs = winner.view().orElseThrow();
-        return mine.syncHeld()
-                && mine.config().syncDelaySeconds() != NodeConfig.DELAY_OF_ELECTED
-                && theirs.isUnproven()
-                && theirs.fenced()
-                && mine.keys() > 0
-                && !mine.replicationId().equals(theirs.replicationId())
-                && Coverage.of(primary, winner) == Coverage.ALL;
     }
 
     /** Not before all nodes have reported since: one may have become primary by hand. */
