@@ -60,6 +60,7 @@ public final class Reconciler {
 
     private final LoopContext context;
     private final Leases leases;
+    private final RestartedPrimaries restarted;
     private final Set<String> busyAgents = new HashSet<>();
     private final Map<String, Need> needs = new HashMap<>();
     /** By agent, since its node was last in order. */
@@ -85,6 +86,7 @@ public final class Reconciler {
     public Reconciler(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
+        this.restarted = new RestartedPrimaries(context);
     }
 
     public void attendTo(Shard shard) {
@@ -230,6 +232,9 @@ public final class Reconciler {
         busyAgents.add(node.agent());
         if (rule.isUrgent()) {
             urgentNanos.put(node.agent(), context.now().nanos());
+        }
+        if (rule == RepairRule.ALLOW_SYNC) {
+            restarted.counts(shard, sight);
         }
         long epoch = context.state().nextElectionEpoch(shard);
         context.send(node, shard.id(), epoch, order, deadline(node, order), TIMEOUT_MILLIS, outcome -> {

@@ -1,0 +1,82 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the history says of a primary that restarts and is not replaced. */
+class RestartedPrimaryScenarioTest {
+    @Test
+    void writesAfterItsDumpAreSaidToBeLostWhenNoReplicaHasThem() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        primary.node().disk.appendOnly(false);
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+        primary.node().disk.save(primary.node());
+        long saved = primary.node().keys();
+        cluster.crash(replica);
+        assertThat(cluster.write(primary, 50)).isTrue();
+        cluster.run(2000);
+        long missing = primary.node().offset()
+                - primary.node().disk.read(primary.node()).offset();
+
+        cluster.crash(primary);
+        cluster.start(primary, false);
+        cluster.start(replica, false);
+        cluster.run(10_000);
+
+        assertThat(cluster.acceptsWrites(primary)).isTrue();
+        assertThat(restarts(cluster))
+                .singleElement()
+                .asString()
+                .contains("It has " + saved + " keys, and had " + (saved + 50))
+                .endsWith("the " + missing + " bytes of its replication stream after its last dump are lost.");
+    }
+
+    @Test
+    void aShardWithoutReplicasIsToldOfAtEachRestart() {
+        StagedCluster cluster = StagedCluster.formed(1, 0);
+        FakeAgent primary = cluster.primaryOf("s1");
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+        assertThat(restarts(cluster)).isEmpty();
+        long keys = primary.node().keys();
+
+        cluster.restartUnseen(primary, false);
+        cluster.run(5000);
+        cluster.restartUnseen(primary, true);
+        cluster.run(5000);
+
+        assertThat(restarts(cluster)).hasSize(2).anyMatch(text -> text.contains("It has 0 keys, and had " + keys));
+    }
+
+    @Test
+    void nothingIsSaidWhenAReplicaTakesOver() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+
+        cluster.restartUnseen(primary, true);
+        cluster.run(10_000);
+        cluster.failOverNatively(primary);
+        cluster.run(10_000);
+
+        assertThat(replica.node().keys()).isEqualTo(primary.node().keys()).isPositive();
+        assertThat(restarts(cluster)).isEmpty();
+    }
+
+    private static List<String> restarts(StagedCluster cluster) {
+        return cluster.log().state().history().stream()
+                .filter(entry -> entry.code().equals("PRIMARY_RESTARTED"))
+                .map(HistoryEntry::text)
+                .toList();
+    }
+}
