@@ -20,9 +20,11 @@ import java.util.Optional;
 /** Makes the node a replica of a primary that it knows. */
 final class FollowHandler implements OrderHandler<Order.Follow> {
     private final NodeWatch node;
+    private final StrayReplica stray;
 
     FollowHandler(NodeWatch node) {
         this.node = node;
+        this.stray = new StrayReplica(node);
     }
 
     @Override
@@ -39,6 +41,11 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     }
 
     private Future<Outcome> follow(NodeId primary) {
+        if (stray.isStray()) {
+            return stray.follow(primary)
+                    .map(tried -> verified(
+                            primary, "it replicates and calls itself a primary, a fault of its server; restart it"));
+        }
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
         requests.addAll(announcements(primary));
         return node.runAndRead(requests)

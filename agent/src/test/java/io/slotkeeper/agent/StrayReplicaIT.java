@@ -1,0 +1,91 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** A replica that gossip has made call itself a primary, on the servers that have this fault. */
+class StrayReplicaIT {
+    private static final int KEYS = 3;
+
+    @Test
+    void followsAgainWithItsKeys() {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(
+                !binary.isValkey() && (binary.major() > 7 || binary.version().matches("7\\.[24]\\..*")),
+                "needs Redis 7.2 or later: -D" + RedisBinary.PROPERTY);
+        try (AgentHarness harness = LooseEndsIT.formed(binary, 3, options -> options.withPersistence(true))) {
+            NodeId primary = harness.id(2);
+            leadAstray(harness);
+            NodeView stray = harness.awaitView(
+                    1, view -> view.role() == NodeRole.REPLICA && view.primary().isEmpty());
+            assertThat(stray.keys()).isEqualTo(KEYS);
+
+            harness.done(1, new Order.Follow(primary));
+
+            NodeView mended = harness.awaitView(
+                    1,
+                    view -> view.primary().equals(Optional.of(primary))
+                            && view.linkUp()
+                            && view.viewDigest() == harness.view(2).viewDigest());
+            assertThat(mended.keys()).isEqualTo(KEYS);
+            assertThat(mended.config().allowsMigration()).isFalse();
+        }
+    }
+
+    /** Node 0 becomes the replica of node 1 while that is down, and tells it so when node 1 is the replica of node 2. */
+    private static void leadAstray(AgentHarness harness) {
+        NodeId first = harness.id(0);
+        NodeId second = harness.id(1);
+        NodeId third = harness.id(2);
+        for (int node = 0; node < 3; node++) {
+            harness.done(node, new Order.Configure(NodeConfig.REQUIRED));
+        }
+        harness.done(0, new Order.AllowSync());
+        // The first slots that are tried hold keys.
+        for (int slot = 0; slot < KEYS; slot++) {
+            command(harness, 0, "SET", "{" + HashTags.forSlot(slot) + "}", "");
+        }
+        for (int replica = 1; replica < 3; replica++) {
+            harness.done(replica, new Order.Follow(first));
+            harness.awaitView(replica, view -> view.synced() && view.keys() == KEYS);
+        }
+        harness.redis.server(0).kill9();
+        command(harness, 1, "CLUSTER", "FAILOVER", "TAKEOVER");
+        awaitFollowing(harness, 2, second);
+        harness.redis.server(1).kill9();
+        harness.redis.server(0).restart();
+        awaitFollowing(harness, 0, second);
+        harness.redis.server(0).kill9();
+        harness.redis.server(1).restart();
+        command(harness, 2, "CLUSTER", "FAILOVER", "TAKEOVER");
+        harness.done(2, new Order.AllowSync());
+        awaitFollowing(harness, 1, third);
+        harness.awaitView(1, view -> view.synced() && view.linkUp());
+        harness.redis.server(0).restart();
+    }
+
+    /** As the node has it on its disk: it writes that down before it answers again. */
+    private static void awaitFollowing(AgentHarness harness, int node, NodeId primary) {
+        try (RedisProbe probe = new RedisProbe(harness.redis.server(node).address())) {
+            Awaitility.await().until(() -> probe.myself().primaryId().equals(Optional.of(primary.hex())));
+        }
+    }
+
+    private static void command(AgentHarness harness, int node, String... words) {
+        try (RedisProbe probe = new RedisProbe(harness.redis.server(node).address())) {
+            probe.command(words);
+        }
+    }
+}
