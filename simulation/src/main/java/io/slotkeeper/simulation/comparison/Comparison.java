@@ -19,6 +19,8 @@ public final class Comparison {
 
     private static final long POLL_NANOS = 20_000_000;
     private static final long STILL_NANOS = 1_200_000_000L;
+    /** A node shows a dead one as connected for the moment of each attempt. */
+    private static final long FLICKER_NANOS = 100_000_000L;
 
     private final RedisBinary binary;
     private final Release release;
@@ -122,7 +124,7 @@ public final class Comparison {
         private Optional<Difference> stay(int number) {
             // That nothing changes shows only when time passes.
             LockSupport.parkNanos(STILL_NANOS);
-            return settle(number, 0);
+            return settle(number, FLICKER_NANOS);
         }
     }
 }

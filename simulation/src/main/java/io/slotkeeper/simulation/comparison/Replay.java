@@ -4,9 +4,6 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The simulator's way through a schedule. It can be gone once more, with another order of messages in its last step. */
 final class Replay {
@@ -17,8 +14,7 @@ final class Replay {
     private final List<Taken> taken = new ArrayList<>();
     private List<String> state;
 
-    /** @param primaryFirst the replicas that hear a demoted primary before its successor */
-    private record Taken(Step step, Set<Integer> primaryFirst) {}
+    private record Taken(Step step, Race race) {}
 
     Replay(Layout layout, Release release) {
         this.layout = layout;
@@ -29,12 +25,12 @@ final class Replay {
 
     /** Returns whether the node does it. */
     boolean take(Step step) {
-        return take(new Taken(step, Set.of()));
+        return take(new Taken(step, Race.NONE));
     }
 
     private boolean take(Taken next) {
         taken.add(next);
-        nodes.hearPrimaryFirst(next.primaryFirst);
+        nodes.order(next.race);
         boolean done = nodes.take(next.step, taken.size());
         look();
         return done;
@@ -53,20 +49,17 @@ final class Replay {
 
     /** The same steps, if some order of messages in the last one ends in that state. */
     Optional<Replay> raced(List<String> wanted) {
-        return IntStream.range(1, taken.isEmpty() ? 0 : 1 << layout.nodes())
-                .mapToObj(bits -> again(IntStream.range(0, layout.nodes())
-                        .filter(node -> (bits >> node & 1) == 1)
-                        .boxed()
-                        .collect(Collectors.toSet())))
+        return Race.all(taken.isEmpty() ? 0 : layout.nodes())
+                .map(this::again)
                 .filter(other -> other.state.equals(wanted))
                 .findFirst();
     }
 
-    private Replay again(Set<Integer> primaryFirst) {
+    private Replay again(Race race) {
         int last = taken.size() - 1;
         Replay other = new Replay(layout, release);
         taken.subList(0, last).forEach(other::take);
-        other.take(new Taken(taken.get(last).step, primaryFirst));
+        other.take(new Taken(taken.get(last).step, race));
         return other;
     }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The nodes of the simulator. After each step enough time passes for everything that comes of it. */
@@ -35,9 +34,10 @@ final class SimulatorNodes implements Nodes {
         nodes.run(SETTLE_MILLIS);
     }
 
-    /** From now on these replicas, and no others, hear a demoted primary before its successor. */
-    void hearPrimaryFirst(Set<Integer> replicas) {
-        IntStream.range(0, layout.nodes()).forEach(node -> nodes.hearsPrimaryFirst(node, replicas.contains(node)));
+    /** From now on messages come in this order. */
+    void order(Race race) {
+        IntStream.range(0, layout.nodes())
+                .forEach(node -> nodes.race(node, race.hearsPrimaryFirst(node), race.connectsLate(node)));
     }
 
     @Override
@@ -111,7 +111,7 @@ final class SimulatorNodes implements Nodes {
         Map<Integer, String> known = new HashMap<>();
         node.known().stream().map(nodes::numberOf).forEach(other -> known.put(other, known(nodes.node(other))));
         return Optional.of(new ServerState(
-                node.primary().map(nodes::numberOf).map(OptionalInt::of).orElse(OptionalInt.empty()),
+                node.listedPrimary().map(nodes::numberOf).map(OptionalInt::of).orElse(OptionalInt.empty()),
                 node.role() == NodeRole.PRIMARY
                         ? new ServerState.Replicas(nodes.linkedTo(number), nodes.waitingFor(number))
                         : new ServerState.Replicas(0, 0),
@@ -130,7 +130,7 @@ final class SimulatorNodes implements Nodes {
         return switch (condition(node)) {
             case DOWN -> "?";
             case STOPPED -> "";
-            case RUNNING -> node.role() == NodeRole.REPLICA ? "r" : "";
+            case RUNNING -> node.listedRole() == NodeRole.REPLICA ? "r" : "";
         };
     }
 

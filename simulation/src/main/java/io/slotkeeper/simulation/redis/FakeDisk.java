@@ -1,5 +1,7 @@
 package io.slotkeeper.simulation.redis;
 
+import io.slotkeeper.core.protocol.NodeRole;
+
 /** The files of a node: what its next process begins with. */
 public final class FakeDisk {
     /** What one moment's copy of the files holds. */
@@ -17,7 +19,7 @@ public final class FakeDisk {
 
     /** A dump of what the node holds; it names the history if others have it too. */
     public void save(FakeNode node) {
-        boolean named = node.hasBacklog();
+        boolean named = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.mayGoOn;
         dump = new DataFile(
                 node.data, node.keys, named ? node.replicationId : "", named ? node.offset : 0, node.lineage);
     }

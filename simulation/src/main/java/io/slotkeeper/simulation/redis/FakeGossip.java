@@ -28,7 +28,7 @@ final class FakeGossip {
     private Release release = Release.REDIS_7_0;
     private FakeRedisCluster.Listener listener = new FakeRedisCluster.Listener() {};
 
-    private record Claim(FakeNode owner, SlotSet slots) {}
+    record Claim(FakeNode owner, SlotSet slots, long configEpoch) {}
 
     FakeGossip(
             VirtualTime time,
@@ -115,6 +115,8 @@ final class FakeGossip {
     }
 
     void spread() {
+        all.forEach(this::useBuffers);
+        all.forEach(this::tellPrimary);
         for (FakeNode node : all) {
             hearEpochs(node);
         }
@@ -148,13 +150,51 @@ final class FakeGossip {
         replication.replicate();
     }
 
+    /** A node that hangs is sent claims all the same, and reads them before anything that is newer. */
+    private void useBuffers(FakeNode node) {
+        Optional<Claim> buffered = node.unread.claim;
+        if (!node.up || node.passesForPrimary || node.hung == buffered.isPresent()) {
+            return;
+        }
+        boolean primary = node.role == NodeRole.PRIMARY;
+        SlotSet slots = primary ? node.slots : slotsOfPrimary(node);
+        long configEpoch = primary ? node.configEpoch : nodes.get(node.primary.orElseThrow()).configEpoch;
+        if (node.hung) {
+            node.unread.claim = claimHeard(slots, configEpoch, node);
+            return;
+        }
+        node.unread.claim = Optional.empty();
+        buffered.filter(claim -> claim.configEpoch > configEpoch && claim.slots.intersects(slots))
+                .filter(claim -> node.known.contains(claim.owner.id))
+                .ifPresent(claim -> read(node, claim));
+    }
+
+    private void read(FakeNode node, Claim claim) {
+        node.heardEpochs.merge(claim.owner.id, claim.configEpoch, Math::max);
+        node.currentEpoch = Math.max(node.currentEpoch, claim.configEpoch);
+        node.heardPrimaries.add(claim.owner.id);
+        tables.noteClaim(node, claim.owner.id, claim.slots);
+        if (node.role == NodeRole.PRIMARY) {
+            demote(node, claim);
+        } else {
+            yieldTo(node, claim);
+        }
+    }
+
+    private void tellPrimary(FakeNode replica) {
+        FakeNode primary = replica.listedPrimary().map(nodes::get).orElse(null);
+        if (primary != null && primary.up && !primary.hung && hears(primary, replica)) {
+            tables.hearFollower(primary, replica);
+        }
+    }
+
     private void hearEpochs(FakeNode node) {
         if (!node.up || node.hung) {
             return;
         }
         for (FakeNode other : all) {
             if (hears(node, other)) {
-                long heard = other.role == NodeRole.PRIMARY ? told(other) : NodeViews.claimedEpoch(other);
+                long heard = other.listedRole() == NodeRole.PRIMARY ? told(other) : NodeViews.claimedEpoch(other);
                 node.heardEpochs.merge(other.id, heard, Math::max);
                 long current = untold(other).map(FakeNode.Untold::currentEpoch).orElse(other.currentEpoch);
                 node.currentEpoch = Math.max(node.currentEpoch, Math.max(current, heard));
@@ -174,8 +214,8 @@ final class FakeGossip {
      * message of the other, which names the epoch that this one has by then.
      */
     private void settleCollision(FakeNode node, FakeNode other) {
-        boolean collide = node.role == NodeRole.PRIMARY
-                && other.role == NodeRole.PRIMARY
+        boolean collide = node.listedRole() == NodeRole.PRIMARY
+                && other.listedRole() == NodeRole.PRIMARY
                 && node.configEpoch == told(other)
                 && node.configEpoch == other.configEpoch
                 && node.configEpoch > 0;
@@ -185,13 +225,17 @@ final class FakeGossip {
     }
 
     private Optional<Claim> strongerClaim(SlotSet slots, long configEpoch, FakeNode listener) {
+        return claimHeard(slots, configEpoch, listener).or(() -> correction(slots, configEpoch, listener));
+    }
+
+    private Optional<Claim> claimHeard(SlotSet slots, long configEpoch, FakeNode listener) {
         for (FakeNode n : all) {
             boolean stronger = n.role == NodeRole.PRIMARY && told(n) > configEpoch;
             if (stronger && hears(listener, n) && n.slots.intersects(slots)) {
-                return Optional.of(new Claim(n, n.slots));
+                return Optional.of(new Claim(n, n.slots, told(n)));
             }
         }
-        return correction(slots, configEpoch, listener);
+        return Optional.empty();
     }
 
     /**
@@ -210,7 +254,8 @@ final class FakeGossip {
                 if (news && claimed.intersects(slots) && hears(listener, third) && hears(third, listener)) {
                     listener.heardEpochs.put(owner.id, epoch);
                     tables.noteClaim(listener, owner.id, claimed);
-                    return Optional.of(new Claim(owner, claimed));
+                    listener.heardPrimaries.add(owner.id);
+                    return Optional.of(new Claim(owner, claimed, epoch));
                 }
             }
         }
@@ -226,26 +271,39 @@ final class FakeGossip {
             loser.keys = 0;
             loser.data = null;
         } else if (loser.slots.isEmpty()) {
+            replication.demote(loser);
             loser.follow(winner.owner.id);
+            loser.primarySlots = winner.slots;
         }
     }
 
     /** A replica whose primary lost its last slots, dead or alive, follows the node that has them now, if it hears of it. */
     private void followTheSlots(FakeNode replica) {
-        FakeNode old = replica.primary.isPresent() ? nodes.get(replica.primary.get()) : null;
+        FakeNode old = replica.listedPrimary().map(nodes::get).orElse(null);
         if (replica.role == NodeRole.REPLICA && old != null) {
-            SlotSet left = slotsOfPrimary(replica);
-            Optional<Claim> winner = strongerClaim(left, old.configEpoch, replica);
-            while (winner.isPresent()) {
-                left = left.minus(winner.get().slots);
-                replica.primarySlots = left;
-                if (left.isEmpty()) {
-                    replica.follow(winner.get().owner.id);
-                    replica.primarySlots = winner.get().slots;
-                    return;
-                }
-                winner = strongerClaim(left, old.configEpoch, replica);
+            Optional<Claim> winner = strongerClaim(slotsOfPrimary(replica), old.configEpoch, replica);
+            while (winner.isPresent() && !yieldTo(replica, winner.get())) {
+                winner = strongerClaim(slotsOfPrimary(replica), old.configEpoch, replica);
             }
+        }
+    }
+
+    /** Returns whether the claim took the last slots of the replica's primary. */
+    private boolean yieldTo(FakeNode replica, Claim winner) {
+        replica.primarySlots = slotsOfPrimary(replica).minus(winner.slots);
+        boolean last = replica.primarySlots.isEmpty();
+        if (last) {
+            replica.follow(winner.owner.id);
+            replica.primarySlots = winner.slots;
+        }
+        return last;
+    }
+
+    /** A node is told to follow another. Of one that it does not hear it believes what it has heard last. */
+    void follow(FakeNode node, FakeNode primary) {
+        node.follow(primary.id);
+        if (node.primarySlots == null && !hears(node, primary)) {
+            node.primarySlots = node.heardSlots.get(primary.id);
         }
     }
 
@@ -255,15 +313,18 @@ final class FakeGossip {
     }
 
     private void hearOfPrimary(FakeNode replica) {
-        FakeNode primary = replica.primary.map(nodes::get).orElse(null);
+        FakeNode primary = replica.listedPrimary().map(nodes::get).orElse(null);
         boolean heard = primary != null && primary.up && !primary.hung && connected.test(primary, replica);
+        Optional<NodeId> upper = replica.upperPrimary;
         // Nobody hears of slots that a primary has given up: only that others have them, or that it is a replica now.
-        if (heard && (!primary.slots.isEmpty() || primary.role == NodeRole.REPLICA)) {
+        if (heard && (!primary.slots.isEmpty() || primary.listedRole() == NodeRole.REPLICA)) {
             replica.primarySlots = primary.slots;
-            replica.followsReplica = primary.role == NodeRole.REPLICA;
+            replica.upperPrimary = primary.listedPrimary();
             followTheSlots(replica);
         }
-        if (release.mendsSubReplicas() && isSubReplica(replica)) {
+        // The others do so when they hear a claim that is news to them.
+        boolean news = upper.isPresent() && !upper.equals(replica.upperPrimary) && !replica.hearsPrimaryFirst;
+        if ((release.mendsSubReplicas() || news) && isSubReplica(replica)) {
             nodes.get(replica.primary.orElseThrow())
                     .primary
                     .map(nodes::get)
@@ -274,8 +335,8 @@ final class FakeGossip {
 
     /** Whether it hears from its primary that this one is a replica. */
     private boolean isSubReplica(FakeNode node) {
-        FakeNode primary = node.primary.isPresent() ? nodes.get(node.primary.get()) : null;
-        return primary != null && primary.role == NodeRole.REPLICA && hears(node, primary);
+        FakeNode primary = node.listedPrimary().isPresent() ? nodes.get(node.primary.get()) : null;
+        return primary != null && primary.listedRole() == NodeRole.REPLICA && hears(node, primary);
     }
 
     void afterStart() {

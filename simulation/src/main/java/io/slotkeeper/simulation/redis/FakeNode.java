@@ -56,8 +56,11 @@ public final class FakeNode {
     /** Replica: what it believes its primary to own; null while it was told nothing. */
     public SlotSet primarySlots;
 
-    /** Replica: its primary was a replica when it last heard it. */
-    boolean followsReplica;
+    /** Replica: whom its primary followed when it last heard it. */
+    Optional<NodeId> upperPrimary = Optional.empty();
+
+    /** Replica: it calls itself a primary without slots, and goes on replicating. See {@link FakeNodeTables}. */
+    boolean passesForPrimary;
 
     /** Replica: that its primary is demoted it hears from that one, before it hears the successor. */
     public boolean hearsPrimaryFirst;
@@ -77,6 +80,8 @@ public final class FakeNode {
     public long configEpoch;
     /** What others last said their config epochs are. */
     final Map<NodeId, Long> heardEpochs = new HashMap<>();
+    /** Whom it takes for primaries. */
+    final Set<NodeId> heardPrimaries = new HashSet<>();
     /** What it takes others for the owners of. */
     final Map<NodeId, SlotSet> heardSlots = new HashMap<>();
     /** The highest config epoch it has heard of. */
@@ -105,8 +110,8 @@ public final class FakeNode {
     public Lineage lineage = Lineage.NONE;
     /** What it held when its process ended. */
     public Write held;
-    /** Clients' writes in the socket of a hung process. */
-    int queuedWrites;
+
+    final SocketBuffers unread = new SocketBuffers();
     /** Something of the replication stream is on its way to it. */
     boolean streaming;
 
@@ -121,6 +126,9 @@ public final class FakeNode {
     private long linkLostNanos = Long.MIN_VALUE;
 
     int links;
+    long connectedNanos;
+    /** Replica: after a takeover it is slower than the demoted primary, and than the other replicas. */
+    public boolean connectsLate;
     /** How often it has dropped its replicas, because its history changed. */
     int drops;
     /** Replica: its primary holds back the copy that it needs. */
@@ -201,6 +209,7 @@ public final class FakeNode {
         role = NodeRole.PRIMARY;
         primary = Optional.empty();
         primarySlots = null;
+        passesForPrimary = false;
         loseLink();
         keys = 0;
         data = null;
@@ -248,6 +257,16 @@ public final class FakeNode {
 
     public NodeRole role() {
         return role;
+    }
+
+    /** Its role as {@code CLUSTER NODES} and gossip have it. */
+    public NodeRole listedRole() {
+        return passesForPrimary ? NodeRole.PRIMARY : role;
+    }
+
+    /** Its primary as they have it. */
+    public Optional<NodeId> listedPrimary() {
+        return passesForPrimary ? Optional.empty() : primary;
     }
 
     public boolean isUp() {
@@ -426,7 +445,7 @@ public final class FakeNode {
         disconnect();
         if (!primary.equals(Optional.of(other))) {
             primarySlots = null;
-            followsReplica = false;
+            upperPrimary = Optional.empty();
         }
         if (role == NodeRole.PRIMARY) {
             // It asks for what comes after its own history.
@@ -434,6 +453,7 @@ public final class FakeNode {
             synced = false;
         }
         role = NodeRole.REPLICA;
+        passesForPrimary = false;
         primary = Optional.of(other);
         own(SlotSet.empty());
     }

@@ -14,10 +14,13 @@ import java.util.Optional;
  * <pre>
  * a node hears                         it
  * of one that it does not know         knows it, unless it has forgotten that one within the last minute
- * that the sender has forgotten one    from 7.2 on does the same, for the rest of that minute: also after CLUSTER MEET
+ * that the sender has forgotten one    from 7.2 on does the same, for the rest of that minute: also after CLUSTER MEET;
+ *                                      only Valkey tells that to a node that it does not know
  * a claim of slots                     takes them from all claims with a lower config epoch
  * that the sender owns nothing         before 7.2 keeps its claim
  * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary
+ * that a primary has become its own    on Redis from 7.2 on calls itself a primary, also if it is a replica by now: it has no
+ * replica                              slots then, and goes on replicating
  * </pre>
  */
 final class FakeNodeTables {
@@ -49,6 +52,7 @@ final class FakeNodeTables {
         if (forgets) {
             node.bannedUntilNanos.put(other, untilNanos);
             node.heardSlots.remove(other);
+            node.heardPrimaries.remove(other);
         }
         return forgets;
     }
@@ -67,10 +71,14 @@ final class FakeNodeTables {
 
     /** A node gets a message of another, whose config epoch it has noted. */
     void hear(FakeNode node, FakeNode sender) {
-        if (sender.role == NodeRole.REPLICA) {
+        if (sender.listedRole() == NodeRole.REPLICA) {
+            node.heardPrimaries.remove(sender.id);
             dropClaim(node, sender);
-        } else if (!sender.slots.isEmpty() || release.isAtLeast(Release.REDIS_7_2)) {
-            noteClaim(node, sender.id, sender.slots);
+        } else {
+            node.heardPrimaries.add(sender.id);
+            if (!sender.slots.isEmpty() || release.isAtLeast(Release.REDIS_7_2)) {
+                noteClaim(node, sender.id, sender.slots);
+            }
         }
         if (node.known.size() < all.size()) {
             all.stream()
@@ -81,9 +89,20 @@ final class FakeNodeTables {
 
     /** The rest of that message: whom its sender has forgotten. */
     void hearBans(FakeNode node, FakeNode sender) {
-        if (release.isAtLeast(Release.REDIS_7_2)) {
+        boolean tells = release == Release.VALKEY || sender.known.contains(node.id);
+        if (tells && release.isAtLeast(Release.REDIS_7_2)) {
             sender.bannedUntilNanos.values().removeIf(until -> until <= time.nanos());
             sender.bannedUntilNanos.forEach((other, until) -> forget(node, other, until));
+        }
+    }
+
+    /** A node gets the first message of one that follows it, sent before that one has heard anything. */
+    void hearFollower(FakeNode node, FakeNode sender) {
+        boolean misled =
+                node.role == NodeRole.REPLICA && node.heardPrimaries.contains(sender.id) && !node.follows(sender);
+        if (misled && release.promotesByHearsay() && node.heardEpoch(sender.id) <= NodeViews.claimedEpoch(sender)) {
+            node.passesForPrimary = true;
+            node.configEpoch = NodeViews.claimedEpoch(sender);
         }
     }
 

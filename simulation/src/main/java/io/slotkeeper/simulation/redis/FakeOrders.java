@@ -164,7 +164,9 @@ public final class FakeOrders {
     }
 
     private static Result follow(Order.Follow order, FakeNode node, FakeRedisCluster redis) {
-        return redis.follow(node, order.primary()) ? Result.DONE : Result.FAILED;
+        boolean follows =
+                node.passesForPrimary ? redis.followAgain(node, order.primary()) : redis.follow(node, order.primary());
+        return follows ? Result.DONE : Result.FAILED;
     }
 
     private static Result promote(Order.Promote order, FakeNode node, FakeRedisCluster redis) {
@@ -172,13 +174,13 @@ public final class FakeOrders {
             return order.slots().isEmpty() || node.slots.intersects(order.slots()) ? Result.DONE : Result.FAILED;
         }
         redis.replicate();
-        if (!hasReceived(node, order) || node.primary.isEmpty()) {
+        if (!hasReceived(node, order) || node.listedPrimary().isEmpty()) {
             return Result.FAILED;
         }
         if (redis.slotsOfPrimary(node).intersects(order.others())) {
             return Result.FAILED;
         }
-        if (node.followsReplica) {
+        if (node.upperPrimary.isPresent()) {
             // Its agent adds the slots that the takeover does not bring.
             node.primarySlots = order.slots();
         }

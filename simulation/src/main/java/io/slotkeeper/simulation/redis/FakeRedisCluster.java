@@ -194,7 +194,7 @@ public final class FakeRedisCluster {
     /** A client sends a write to a node. A hung process finds it when it goes on. */
     public void clientWrites(FakeNode node) {
         if (node.up && node.hung) {
-            node.queuedWrites++;
+            node.unread.writes++;
         } else {
             write(node, 1);
         }
@@ -207,10 +207,11 @@ public final class FakeRedisCluster {
         }
         node.hung = false;
         node.stopped = false;
-        while (node.queuedWrites > 0) {
-            node.queuedWrites--;
+        while (node.unread.writes > 0) {
+            node.unread.writes--;
             write(node, 1);
         }
+        replication.readBuffered(node);
         replication.replicate();
     }
 
@@ -219,7 +220,7 @@ public final class FakeRedisCluster {
         node.up = false;
         node.starved = false;
         node.disconnect();
-        node.queuedWrites = 0;
+        node.unread.clear();
         replication.replicate();
     }
 
@@ -240,6 +241,11 @@ public final class FakeRedisCluster {
         Write held = node.held;
         if (empty) {
             node.disk.clear(node);
+        }
+        if (node.passesForPrimary) {
+            node.passesForPrimary = false;
+            node.role = NodeRole.PRIMARY;
+            node.primary = Optional.empty();
         }
         if (node.role == NodeRole.REPLICA) {
             // Its file names its primary's, which later servers pass over.
@@ -297,19 +303,34 @@ public final class FakeRedisCluster {
     /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
     boolean follow(FakeNode node, NodeId other) {
         FakeNode primary = nodes.get(other);
-        boolean refused = node.role == NodeRole.PRIMARY && (!node.slots.isEmpty() || node.keys > 0);
-        refused |= primary != null && primary.role == NodeRole.REPLICA;
-        if (!node.known.contains(other) || node.id.equals(other) || refused) {
+        boolean refused = node.listedRole() == NodeRole.PRIMARY && (!node.slots.isEmpty() || node.keys > 0);
+        if (refused || !mayBeFollowed(node, other)) {
             return false;
         }
         if (isOfOtherShard(node, primary)) {
             replication.changeShard(node);
         }
         if (release != Release.VALKEY || !node.follows(primary)) {
-            node.follow(other);
+            gossip.follow(node, primary);
         }
         replication.replicate();
         return true;
+    }
+
+    /** An agent has a replica that passes for a primary follow another node, with its keys. Returns whether it does. */
+    boolean followAgain(FakeNode node, NodeId other) {
+        boolean may = mayBeFollowed(node, other);
+        if (may) {
+            gossip.follow(node, nodes.get(other));
+            replication.replicate();
+        }
+        return may;
+    }
+
+    private boolean mayBeFollowed(FakeNode node, NodeId other) {
+        return node.known.contains(other)
+                && !node.id.equals(other)
+                && nodes.get(other).listedRole() == NodeRole.PRIMARY;
     }
 
     private boolean isOfOtherShard(FakeNode node, FakeNode primary) {

@@ -20,6 +20,8 @@ import java.util.function.BiPredicate;
  * first replica of a node without
  * backlog                             a new history: nobody can go on with what was before
  * promotion                           a new history after the old one
+ * Redis 6.2: a full copy begins, or
+ * the primary of one that waits ends  it has nothing to go on with, no backlog, and drops its own replicas
  * a primary becomes a replica         it asks to go on with its own history
  * a replica of a replica              is let in while that one is linked, and dropped when its history changes
  * </pre>
@@ -104,6 +106,13 @@ final class FakeReplication {
         node.drops++;
     }
 
+    /** A primary is about to become a replica. On Redis 6.2 it drops its own, which those notice that have not left yet. */
+    void demote(FakeNode primary) {
+        all.stream()
+                .filter(replica -> replica.connectsLate && replica.waiting && isConnected(replica, primary))
+                .forEach(this::giveUpBacklog);
+    }
+
     /** A replica is about to follow the primary of another shard. */
     void changeShard(FakeNode replica) {
         if (release == Release.REDIS_8) {
@@ -122,35 +131,63 @@ final class FakeReplication {
 
     void replicate() {
         for (FakeNode replica : all) {
-            if (replica.up && !replica.hung && replica.role == NodeRole.REPLICA) {
+            if (replica.up && replica.role == NodeRole.REPLICA) {
                 FakeNode primary = replica.primary.isPresent() ? nodes.get(replica.primary.get()) : null;
+                boolean gone = primary == null || !primary.up;
                 // A link that is cut, or whose other end hangs, looks as if it was up for long.
-                if (primary == null || !primary.up || (!primary.hung && connected.test(replica, primary))) {
+                boolean sends = !gone && !primary.hung && connected.test(replica, primary);
+                if (!replica.hung && (gone || sends)) {
                     replicate(replica, primary);
+                } else if (sends && isConnected(replica, primary) && (replica.linkUp || hasCopied(replica, primary))) {
+                    send(replica, primary);
                 }
             }
         }
     }
 
+    /** A replica that hung goes on. */
+    void readBuffered(FakeNode replica) {
+        replica.unread
+                .stream
+                .filter(stream -> replica.linkUp && stream.link() == replica.links)
+                .ifPresent(stream -> apply(replica, stream));
+        replica.unread.stream = Optional.empty();
+    }
+
+    private void dropLink(FakeNode replica) {
+        if (replica.waiting) {
+            giveUpBacklog(replica);
+        }
+        replica.disconnect();
+    }
+
+    private void giveUpBacklog(FakeNode replica) {
+        if (release == Release.REDIS_6_2) {
+            replica.mayGoOn = false;
+            replica.backlogFrom = NO_BACKLOG;
+            replica.drops++;
+        }
+    }
+
     private void replicate(FakeNode replica, FakeNode primary) {
         if (primary == null || !primary.up) {
-            replica.disconnect();
+            dropLink(replica);
             return;
         }
         if (!isConnected(replica, primary)) {
-            replica.disconnect();
+            dropLink(replica);
             if (replica.lockedOut || (primary.role == NodeRole.REPLICA && !primary.linkUp)) {
                 return;
             }
             connect(replica, primary);
         }
         if (replica.linkUp || hasCopied(replica, primary)) {
-            receive(replica, primary);
+            replica.heardNanos = time.nanos();
+            send(replica, primary);
         }
     }
 
-    private void receive(FakeNode replica, FakeNode primary) {
-        replica.heardNanos = time.nanos();
+    private void send(FakeNode replica, FakeNode primary) {
         boolean hasAll =
                 replica.data == primary.data && replica.keys == primary.keys && replica.offset == primary.offset;
         if (replica.frozen || hasAll) {
@@ -181,6 +218,7 @@ final class FakeReplication {
         replica.linkedTo = primary.runId;
         replica.linkedAs = primary.drops;
         replica.links++;
+        replica.connectedNanos = time.nanos();
         replica.streaming = false;
         if (primary.backlogFrom == NO_BACKLOG) {
             beginHistory(primary, "");
@@ -197,13 +235,15 @@ final class FakeReplication {
     /** A replica that waits for a full copy gets it now, or begins to, unless copies are held back. */
     private boolean hasCopied(FakeNode replica, FakeNode primary) {
         if (primary.copiesStall && primary.data != null) {
-            if (replica.waiting && !primary.holdsCopiesBack() && !isStuck(primary)) {
+            boolean late = replica.connectsLate && replica.connectedNanos == time.nanos();
+            if (replica.waiting && !late && !primary.holdsCopiesBack() && !isStuck(primary)) {
                 // What it had to go on with is given up; what it holds stays until the copy is there.
                 replica.waiting = false;
                 replica.copying = true;
                 replica.holdsWhatItRead = false;
                 primary.stuckSinceNanos = OptionalLong.of(time.nanos());
                 replica.mayGoOn = false;
+                giveUpBacklog(replica);
             }
             return false;
         }
@@ -212,6 +252,7 @@ final class FakeReplication {
         }
         copy(replica, primary);
         replica.linked();
+        replica.disk.save(replica);
         return true;
     }
 
@@ -252,11 +293,10 @@ final class FakeReplication {
         replica.lineage = primary.lineage;
         replica.offset = primary.offset;
         replica.backlogFrom = primary.offset;
-        replica.disk.save(replica);
     }
 
     /** What a primary had sent at some moment, over one of the replica's links. */
-    private record Stream(String runId, int link, Write data, long keys, Lineage lineage, long offset) {
+    record Stream(String runId, int link, Write data, long keys, Lineage lineage, long offset) {
         Stream(FakeNode primary, int link) {
             this(primary.runId, link, primary.data, primary.keys, primary.lineage, primary.offset);
         }
@@ -273,13 +313,23 @@ final class FakeReplication {
                 && replica.primary.equals(Optional.of(primary.id))
                 && !replica.frozen;
         boolean sends = primary.up && primary.runId.equals(stream.runId()) && connected.test(replica, primary);
-        if (follows && sends && !replica.hung && isLinked(replica, primary)) {
+        if (follows && sends && isLinked(replica, primary)) {
             receive(replica, stream);
-            replicate(replica, primary);
+            if (!replica.hung) {
+                replicate(replica, primary);
+            }
         }
     }
 
     private static void receive(FakeNode replica, Stream stream) {
+        if (replica.hung) {
+            replica.unread.stream = Optional.of(stream);
+        } else {
+            apply(replica, stream);
+        }
+    }
+
+    private static void apply(FakeNode replica, Stream stream) {
         replica.data = stream.data();
         replica.keys = stream.keys();
         replica.lineage = stream.lineage();

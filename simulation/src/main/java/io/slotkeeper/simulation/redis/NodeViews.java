@@ -32,7 +32,7 @@ final class NodeViews {
                 node.runId,
                 "7.0.15",
                 node.role,
-                node.primary,
+                node.listedPrimary(),
                 node.replicationId,
                 node.offset,
                 node.linkUp || (linksLookUp && node.lockedOut),
@@ -54,7 +54,7 @@ final class NodeViews {
 
     /** A replica names the epoch of its primary, as it has heard it, and nobody sees its own. */
     static long claimedEpoch(FakeNode node) {
-        return node.primary.isPresent() ? node.heardEpoch(node.primary.get()) : node.configEpoch;
+        return node.listedPrimary().isPresent() ? node.heardEpoch(node.primary.get()) : node.configEpoch;
     }
 
     /** Those without an address do not count. */

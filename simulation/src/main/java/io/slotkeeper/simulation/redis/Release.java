@@ -32,6 +32,11 @@ public enum Release {
         return this == REDIS_7_0 || this == VALKEY;
     }
 
+    /** Whether a node takes itself for a primary when it hears that a former one follows it. */
+    boolean promotesByHearsay() {
+        return this == REDIS_7_2 || this == REDIS_8;
+    }
+
     boolean isAtLeast(Release other) {
         return compareTo(other) >= 0;
     }

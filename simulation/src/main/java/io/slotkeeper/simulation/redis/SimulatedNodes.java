@@ -20,6 +20,7 @@ public final class SimulatedNodes {
     private final FakeRedisCluster redis = new FakeRedisCluster(time, (one, other) -> true);
     private final List<FakeNode> nodes = new ArrayList<>();
     private final IdentityHashMap<Write, Integer> writes = new IdentityHashMap<>();
+    private final Release release;
 
     /**
      * Nodes that know each other and feed their replicas. The first ones are primaries, the others their replicas in turn.
@@ -27,6 +28,7 @@ public final class SimulatedNodes {
      * @param slots of each primary
      */
     public SimulatedNodes(int count, List<SlotSet> slots, boolean appendOnly, Release release) {
+        this.release = release;
         redis.release(release);
         for (int i = 0; i < count; i++) {
             FakeNode node = new FakeNode(FakeNode.id(i + 1), FIRST_PORT + i);
@@ -73,9 +75,14 @@ public final class SimulatedNodes {
         return written;
     }
 
-    /** The keys that a node holds. */
+    /** The keys that a node lists: Redis 8 leaves out those of slots that are neither its own nor its primary's. */
     public SortedSet<Integer> keys(int node) {
         SortedSet<Integer> keys = new TreeSet<>();
+        boolean ownsNone = nodes.get(node).listedRole() == NodeRole.PRIMARY
+                && nodes.get(node).slots.isEmpty();
+        if (release == Release.REDIS_8 && ownsNone) {
+            return keys;
+        }
         for (Write write = nodes.get(node).data; write != null; write = write.before()) {
             keys.add(writes.get(write));
         }
@@ -118,7 +125,7 @@ public final class SimulatedNodes {
 
     /** {@code CLUSTER FAILOVER TAKEOVER}. Returns whether the node does it. */
     public boolean takeOver(int node) {
-        boolean replica = nodes.get(node).role == NodeRole.REPLICA;
+        boolean replica = nodes.get(node).listedRole() == NodeRole.REPLICA;
         if (replica) {
             redis.takeOver(nodes.get(node));
         }
@@ -169,9 +176,10 @@ public final class SimulatedNodes {
         nodes.get(node).lockedOut = out;
     }
 
-    /** Whether a replica hears its primary before that one's successor. */
-    public void hearsPrimaryFirst(int node, boolean first) {
-        nodes.get(node).hearsPrimaryFirst = first;
+    /** Whether a replica hears its primary before that one's successor, and whether it connects after the other replicas. */
+    public void race(int node, boolean hearsPrimaryFirst, boolean connectsLate) {
+        nodes.get(node).hearsPrimaryFirst = hearsPrimaryFirst;
+        nodes.get(node).connectsLate = connectsLate;
     }
 
     /** How many replicas a primary has a link to. */

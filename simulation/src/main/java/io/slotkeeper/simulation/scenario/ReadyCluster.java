@@ -78,6 +78,7 @@ final class ReadyCluster {
             FakeOrders.configure(node);
             node.syncHeld = false;
             node.hearsPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
+            node.connectsLate = node.port % 2 == 0;
         }
         cluster.redis().release(setup.release());
         FakeRaft raft = (FakeRaft) cluster.consensus();

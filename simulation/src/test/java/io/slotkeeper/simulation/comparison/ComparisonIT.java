@@ -35,6 +35,21 @@ class ComparisonIT {
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
     }
 
+    /** A replica that is stopped reads what its primary has sent, also when that one has died since. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void soDoesAReplicaThatWasStoppedUntilItsPrimaryHadDied(RedisBinary binary) {
+        List<Step> steps = List.of(
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.STOP, 1, 0),
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.KILL, 0, 0),
+                new Step(NodeAction.CONTINUE, 1, 0));
+
+        assertThat(new Comparison(binary).run(new Schedule(0, new Layout(2, 1, false), steps)))
+                .isEmpty();
+    }
+
     /** The first replica that connects would give it a new history, whatever it began with. */
     @ParameterizedTest
     @MethodSource("binaries")
