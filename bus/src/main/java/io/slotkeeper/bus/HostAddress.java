@@ -3,7 +3,6 @@ package io.slotkeeper.bus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
@@ -30,7 +29,8 @@ final class HostAddress {
      * @throws BusException naming the port and the remedy
      */
     static void requireFree(String host, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
+        // Not one that listens: a process that is just being started would inherit it, and hold the port for a moment.
+        try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(host, port));
         } catch (IOException e) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.util.HashMap;
 import java.util.List;
@@ -103,7 +103,8 @@ public final class FreePorts {
 
     /** Whether nothing listens on this port of the given local address now. */
     public static boolean isFree(String host, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
+        // One that listened would take the port for as long as a process that another thread is starting holds it.
+        try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             return true;

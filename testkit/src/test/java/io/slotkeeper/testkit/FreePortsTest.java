@@ -8,6 +8,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,27 @@ class FreePortsTest {
     void aPortWithAListenerIsNotFree() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(FreePorts.isFree(socket.getLocalPort())).isFalse();
+        }
+    }
+
+    /** A process that is being started holds all sockets of this JVM for a moment, also those that are closed here by then. */
+    @Test
+    void lookingAtAPortDoesNotTakeItWhileProcessesAreStarted() throws Exception {
+        int port = FreePorts.reserve();
+        FutureTask<Void> starts = new FutureTask<>(() -> {
+            for (int i = 0; i < 100; i++) {
+                ProcessReaper.start(new ProcessBuilder("true")).waitFor();
+            }
+            return null;
+        });
+        new Thread(starts, "starts").start();
+        try {
+            do {
+                assertThat(FreePorts.isFree(port)).isTrue();
+            } while (!starts.isDone());
+        } finally {
+            starts.get();
+            FreePorts.release(port);
         }
     }
 }

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +141,8 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     /** Ratis would end the whole process when it cannot bind its port. */
     private static void requireFreePort(ConsensusOptions options) throws IOException {
-        try (ServerSocket socket = new ServerSocket()) {
+        // Not one that listens: a process that is just being started would inherit it, and hold the port for a moment.
+        try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(options.host(), options.port()));
         }
