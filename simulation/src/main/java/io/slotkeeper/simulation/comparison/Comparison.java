@@ -56,7 +56,7 @@ public final class Comparison {
     /** Takes the steps of a schedule. Blocks for some seconds. */
     public Optional<Difference> run(Schedule schedule) {
         try (Nodes real = RealNodes.start(binary, schedule.layout())) {
-            return new Run(schedule, new Replay(schedule.layout(), release), real).run();
+            return new Run(schedule, new Replay(schedule.layout(), release), real, release).run();
         }
     }
 
@@ -64,21 +64,40 @@ public final class Comparison {
     private static final class Run {
         private final Schedule schedule;
         private final Nodes real;
+        private final Release release;
         private final ShortNames realNames = new ShortNames();
         private Replay simulated;
 
-        Run(Schedule schedule, Replay simulated, Nodes real) {
+        Run(Schedule schedule, Replay simulated, Nodes real, Release release) {
             this.schedule = schedule;
             this.simulated = simulated;
             this.real = real;
+            this.release = release;
         }
 
         Optional<Difference> run() {
             Optional<Difference> difference = settle(0, FORM_NANOS);
             for (int i = 0; i < schedule.steps().size() && difference.isEmpty(); i++) {
                 difference = take(i + 1, schedule.steps().get(i));
+                if (difference.isPresent() && hasHung(i)) {
+                    return Optional.empty();
+                }
             }
             return difference.isPresent() ? difference : stay(schedule.steps().size());
+        }
+
+        /**
+         * Whether a server that was away during a takeover never answers again, a fault of some versions. No further step can be taken with it;
+         * storms have nodes that hang, whatever the cause.
+         */
+        private boolean hasHung(int index) {
+            Step step = schedule.steps().get(index);
+            return release.mayHangAfterTakeover()
+                    && step.action().condition() != NodeAction.Condition.RUNNING
+                    && schedule.steps().stream()
+                            .limit(index)
+                            .anyMatch(before -> before.action() == NodeAction.TAKE_OVER)
+                    && real.look().get(step.node()).isEmpty();
         }
 
         private Optional<Difference> take(int number, Step step) {

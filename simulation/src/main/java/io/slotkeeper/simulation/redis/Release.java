@@ -37,6 +37,11 @@ public enum Release {
         return this == REDIS_7_2 || this == REDIS_8;
     }
 
+    /** Whether a replica that comes back after a takeover may never answer again. */
+    public boolean mayHangAfterTakeover() {
+        return this == REDIS_7_2 || this == REDIS_8;
+    }
+
     boolean isAtLeast(Release other) {
         return compareTo(other) >= 0;
     }
