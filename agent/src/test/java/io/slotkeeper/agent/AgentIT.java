@@ -155,6 +155,37 @@ class AgentIT {
         }
     }
 
+    /** It was told to follow a primary that died before it had told of its slots. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaTakesTheSlotsOfAnEarlierPrimaryAndNoneOfAnotherShards(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 3)) {
+            harness.formPair();
+            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitView(1, view -> view.knownNodes() == 3);
+            harness.done(1, new Order.Follow(harness.id(2)));
+            String run = harness.view(0).runId();
+            harness.redis.server(0).kill9();
+            harness.redis.server(2).kill9();
+
+            Order beside = new Order.Promote(
+                    SlotSet.parse("0-99"),
+                    SlotSet.parse("100-199"),
+                    0,
+                    "",
+                    run,
+                    LeaseTiming.defaults(),
+                    List.of(),
+                    List.of());
+            Awaitility.await()
+                    .until(() -> harness.order(1, beside).text().contains("has not heard yet that slots 0-99"));
+            assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
+
+            assertThat(harness.promoted(1, run).text()).isEmpty();
+            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+        }
+    }
+
     /** It has heard that its primary follows another node, and not that it has taken over since. */
     @ParameterizedTest
     @MethodSource("binaries")

@@ -114,6 +114,11 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         if (!order.isFor(runId())) {
             return Future.succeededFuture(Outcome.failed("the node is not known to be the process that was chosen"));
         }
+        if (isUnaware(order)) {
+            // As a primary without slots it could only delete its keys.
+            return Future.succeededFuture(Outcome.failed(
+                    "the node has not heard yet that slots " + order.slots() + " are those of its primary"));
+        }
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
         boolean unannounced = !unowned(order).isEmpty();
@@ -174,7 +179,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      */
     private List<Request> takeOverRequests(Order.Promote order) {
         List<Request> requests = new ArrayList<>(List.of(TAKEOVER));
-        requests.addAll(SlotCommands.inParts("DELSLOTS", ofUpperPrimary().intersect(order.slots())));
+        requests.addAll(SlotCommands.inParts("DELSLOTS", ofEarlierPrimary(order)));
         requests.addAll(SlotCommands.inParts("ADDSLOTS", unowned(order)));
         order.marks().forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
@@ -245,7 +250,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
 
     /**
      * Slots of the shard that are nobody's, as far as a replica knows: it has heard that the former primary gave them up, and not yet that
-     * its own primary took them. A takeover brings only what that one is known to own. And those {@link #ofUpperPrimary}.
+     * its own primary took them. A takeover brings only what that one is known to own. And those {@link #ofEarlierPrimary}.
      */
     private SlotSet unowned(Order.Promote order) {
         Optional<ClusterNodesReply> nodes = node.state()
@@ -255,7 +260,23 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         return nodes.map(known ->
                         known.lines().stream().map(ClusterNodeLine::slots).reduce(order.slots(), SlotSet::minus))
                 .orElse(SlotSet.empty())
-                .union(ofUpperPrimary().intersect(order.slots()));
+                .union(ofEarlierPrimary(order));
+    }
+
+    /**
+     * Slots of the shard that it takes a primary before its own for the owner of: one that its own followed; or, where its own has died
+     * before it could tell of any, one that has nothing of other shards.
+     */
+    private SlotSet ofEarlierPrimary(Order.Promote order) {
+        SlotSet upper = ofUpperPrimary().intersect(order.slots());
+        if (followed().isEmpty() || claimed().intersects(order.slots())) {
+            return upper;
+        }
+        return node.clusterNodes().orElseThrow().lines().stream()
+                .map(ClusterNodeLine::slots)
+                .filter(claim -> !claim.intersects(order.others()))
+                .reduce(upper, SlotSet::union)
+                .intersect(order.slots());
     }
 
     /** Where it last heard of its primary as a replica: the slots of that one's primary. */

@@ -183,6 +183,15 @@ public final class FakeOrders {
         if (node.upperPrimary.isPresent()) {
             // Its agent adds the slots that the takeover does not bring.
             node.primarySlots = order.slots();
+        } else if (!order.slots().isEmpty() && !redis.slotsOfPrimary(node).intersects(order.slots())) {
+            // What is nobody's, or of a node that has nothing of other shards: an earlier primary.
+            SlotSet added = node.heardSlots.values().stream()
+                    .filter(claim -> claim.intersects(order.others()))
+                    .reduce(order.slots(), SlotSet::minus);
+            if (added.isEmpty()) {
+                return Result.FAILED;
+            }
+            node.primarySlots = redis.slotsOfPrimary(node).union(added);
         }
         node.elected = true;
         redis.takeOver(node, order.formers());
