@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class SlotkeeperJvm {
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
-    /** Those of every command. The compiler's first tier only, since many JVMs start at once on few cores. */
+    /** Those of every command. The compiler's first tier only and hardly a warm-up, since many JVMs start at once on few cores. */
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -31,6 +31,7 @@ public final class SlotkeeperJvm {
             "-Xlog:cds+dynamic=off",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0",
+            "-Dslotkeeper.warm-up-rounds=3",
             "-Dvertx.disableDnsResolver=true",
             "-Dio.netty.jfr.enabled=false",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
