@@ -108,6 +108,31 @@ class EmptyRestartIT implements PrintLogs.Source {
         assertReplaced("s1", replica, history);
     }
 
+    @Test
+    void fromAnOldDumpWhenNoReplicaHasMoreTheHistorySaysWhatIsLost() {
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        write();
+        long saved = keys(primary);
+        try (RedisProbe probe = cluster.probe(primary)) {
+            assertThat(probe.command("SAVE")).isEqualTo("OK");
+        }
+        write();
+        long before = cluster.historyEnd();
+        cluster.server(replica).kill9();
+        cluster.server(primary).kill9();
+        cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
+        cluster.agents().restartEmpty(replica, UnaryOperator.identity());
+
+        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(before))
+                .filteredOn(entry -> entry.path("code").asText().equals("PRIMARY_RESTARTED"))
+                .extracting(entry -> entry.path("text").asText())
+                .singleElement()
+                .asString()
+                .contains("It has " + saved + " keys, and had ", "are lost."));
+        cluster.heal();
+    }
+
     /** It may hold more keys than there are by now: what was written since it died counts. */
     @Test
     void aFormerPrimaryWithAnOldDumpTakesNothingBack() {
