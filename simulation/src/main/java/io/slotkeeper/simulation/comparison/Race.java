@@ -13,7 +13,7 @@ record Race(int primaryFirst, int late) {
     static final Race NONE = new Race(0, 0);
 
     static Stream<Race> all(int nodes) {
-        return IntStream.range(1, 1 << 2 * nodes).mapToObj(bits -> new Race(bits % (1 << nodes), bits >> nodes));
+        return IntStream.range(1, 1 << (2 * nodes)).mapToObj(bits -> new Race(bits % (1 << nodes), bits >> nodes));
     }
 
     boolean hearsPrimaryFirst(int node) {
