@@ -87,6 +87,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -183,6 +188,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Servers start as the launcher starts them, from the archives of their classes. -->
+            <slotkeeper.bench.class-path>${project.build.directory}/lib/slotkeeper.jar</slotkeeper.bench.class-path>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * to files; it never outlives this JVM. Closing may be repeated; thread-safe.
  */
 record ChildJvm(String name, Process process, Path output, Path errors) implements AutoCloseable {
+    /** That of this JVM, unless it has more than the launcher would give it, as in tests. */
+    private static final String CLASS_PATH =
+            System.getProperty("slotkeeper.bench.class-path", System.getProperty("java.class.path"));
+
     private static final int STOP_SECONDS = 8;
     private static final int LOG_LINES = 12;
     private static final int NATIVE_ACCESS_SINCE = 22;
@@ -43,8 +47,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         command.addAll(archive(args.get(0)));
         command.add("-Djava.io.tmpdir=" + directory);
         boolean agent = args.get(0).equals("agent");
-        String classPath = System.getProperty("java.class.path");
-        command.addAll(List.of("-cp", agent ? AgentClassPath.of(classPath) : classPath, "io.slotkeeper.cli.Main"));
+        command.addAll(List.of("-cp", agent ? AgentClassPath.of(CLASS_PATH) : CLASS_PATH, "io.slotkeeper.cli.Main"));
         command.addAll(args);
         Path output = directory.resolve(name + ".out");
         Path errors = directory.resolve(name + ".err");
@@ -63,9 +66,8 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
 
     /** What {@code slotkeeper rehearse} wrote beside the jar, if it was run, as the launcher script uses it. */
     private static List<String> archive(String part) {
-        String classPath = System.getProperty("java.class.path");
-        int end = classPath.indexOf(File.pathSeparatorChar);
-        Path jar = Path.of(end < 0 ? classPath : classPath.substring(0, end));
+        int end = CLASS_PATH.indexOf(File.pathSeparatorChar);
+        Path jar = Path.of(end < 0 ? CLASS_PATH : CLASS_PATH.substring(0, end));
         return Stream.of(part + "s", "servers")
                 .map(name ->
                         jar.resolveSibling(name + "-jdk" + Runtime.version().feature() + ".jsa"))

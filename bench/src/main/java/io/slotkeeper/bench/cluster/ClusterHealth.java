@@ -43,6 +43,10 @@ record ClusterHealth(List<HostAndPort> nodes, int shards) {
         if (view.stream().filter(ListedNode::primary).count() != shards) {
             return Optional.of("does not see exactly " + shards + " primaries");
         }
+        // Whom a node follows is not taken from the handshake, but from the next heartbeat, up to a second later.
+        if (view.stream().anyMatch(node -> !node.primary() && node.primaryId().isEmpty())) {
+            return Optional.of("does not know the primary of every replica");
+        }
         return probe.role().linkUp() ? Optional.empty() : Optional.of("is not in sync with its primary");
     }
 }

@@ -111,13 +111,11 @@ public final class CoordinatorJvms implements Disposable {
         return jvm.isPresent();
     }
 
-    /** The last words of one that has ended; empty while all run. */
+    /** The last words of each. */
     public synchronized String said() {
         return running.values().stream()
-                .filter(jvm -> !jvm.isAlive())
-                .findFirst()
-                .map(ChildJvm::said)
-                .orElse("");
+                .map(jvm -> jvm.name() + (jvm.isAlive() ? " runs. " : " has ended. ") + jvm.said())
+                .collect(Collectors.joining("\n"));
     }
 
     @Override

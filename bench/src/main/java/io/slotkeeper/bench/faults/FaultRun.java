@@ -51,12 +51,9 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
         int unrecovered = 0;
         try {
             for (int round = 0; round < rounds; round++) {
-                Optional<Long> recovery = once(kind, round);
+                Optional<Long> recovery = once(kind, round, rounds);
                 recovery.ifPresent(recoveries::add);
                 unrecovered += recovery.isPresent() ? 0 : 1;
-                progress.accept(victims.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
-                        + recovery.map(nanos -> Distribution.text(nanos / 1e6) + " ms")
-                                .orElse("not within " + LIMIT.toSeconds() + " s"));
             }
             return new FaultFigures(recoveries, unrecovered, Optional.empty());
         } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException e) {
@@ -64,7 +61,7 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
         }
     }
 
-    private Optional<Long> once(BenchFault kind, int round) {
+    private Optional<Long> once(BenchFault kind, int round, int rounds) {
         victims.awaitHealthy();
         List<HostAndPort> primaries =
                 IntStream.range(0, shards).mapToObj(victims::primaryOf).toList();
@@ -78,6 +75,9 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
             Hit hit = make(kind, round, primaries);
             Optional<Long> recovery = recovery(hit, primaries, loads);
+            progress.accept(victims.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
+                    + recovery.map(nanos -> Distribution.text(nanos / 1e6) + " ms")
+                            .orElseGet(() -> unrecovered(loads)));
             mend(kind, hit, primaries);
             return recovery;
         } catch (AssertionError e) {
@@ -85,6 +85,12 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
         } finally {
             loads.forEach(WriteLoad::close);
         }
+    }
+
+    /** Before anything is mended, while the cause can still be seen. */
+    private String unrecovered(List<WriteLoad> loads) {
+        return "not within " + LIMIT.toSeconds() + " s; failed attempts by shard: "
+                + loads.stream().map(load -> load.history().errors()).toList() + ". " + victims.said();
     }
 
     private WriteLoadOptions load(int shard) {

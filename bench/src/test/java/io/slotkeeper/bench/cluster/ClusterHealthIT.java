@@ -1,0 +1,56 @@
+package io.slotkeeper.bench.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.testkit.ListedNode;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class ClusterHealthIT {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** Benches ask a primary for its replicas; clients that are told of none wait for the killed one for ever. */
+    @Test
+    void aPairThatFormedWithinItsHandshakeIsWellOnlyOnceThePrimaryListsItsReplica() {
+        try (LocalRedisGroup group = LocalRedisGroup.start(2);
+                RedisProbe primary = new RedisProbe(group.addresses().get(0));
+                RedisProbe replica = new RedisProbe(group.addresses().get(1))) {
+            String id = primary.nodeId();
+            primary.command(Stream.concat(
+                            Stream.of("CLUSTER", "ADDSLOTS"),
+                            IntStream.range(0, NativeCluster.SLOTS).mapToObj(Integer::toString))
+                    .toArray(String[]::new));
+            primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            await(() -> primary.clusterInfo("cluster_state").equals("ok"));
+
+            replica.command(
+                    "CLUSTER",
+                    "MEET",
+                    "127.0.0.1",
+                    Integer.toString(group.server(0).port()));
+            await(() ->
+                    replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
+            replica.command("CLUSTER", "REPLICATE", id);
+            Polls.until(new ClusterHealth(group.addresses(), 1)::missing, "the pair", LIMIT);
+
+            assertThat(primary.clusterNodes()).map(ListedNode::primaryId).contains(Optional.of(id));
+        }
+    }
+
+    /** Without a pause worth the name: the handshake is over within 100 ms. */
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await()
+                .atMost(LIMIT)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+}
