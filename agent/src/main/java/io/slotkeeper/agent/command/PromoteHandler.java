@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
-import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -12,6 +11,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.core.decide.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -27,6 +27,7 @@ import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Makes the node the primary of its shard: waits for the replication offset, then sends {@code MULTI},
@@ -66,7 +67,9 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     public Future<Outcome> handle(Order.Promote order, Permit permit) {
         return unheard(order)
                 .compose(unheard -> unheard.isEmpty()
-                        ? (node.isViewFresh() && unowned(order).isEmpty() ? Future.succeededFuture() : node.refresh())
+                        ? (node.isViewFresh() && slotsOf(order, Takeover::added).isEmpty()
+                                        ? Future.succeededFuture()
+                                        : node.refresh())
                                 .compose(read -> promote(order, permit))
                         : Future.succeededFuture(Outcome.failed(
                                 "the node has not heard yet that slots " + unheard + " belong to another shard")));
@@ -121,7 +124,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         }
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
-        boolean unannounced = !unowned(order).isEmpty();
+        boolean unannounced = !slotsOf(order, Takeover::added).isEmpty();
         return node.runAndRead(takeOverRequests(order))
                 .compose(replies ->
                         unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
@@ -179,8 +182,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      */
     private List<Request> takeOverRequests(Order.Promote order) {
         List<Request> requests = new ArrayList<>(List.of(TAKEOVER));
-        requests.addAll(SlotCommands.inParts("DELSLOTS", ofEarlierPrimary(order)));
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", unowned(order)));
+        requests.addAll(SlotCommands.inParts("DELSLOTS", slotsOf(order, Takeover::disowned)));
+        requests.addAll(SlotCommands.inParts("ADDSLOTS", slotsOf(order, Takeover::added)));
         order.marks().forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
         order.formers().stream()
@@ -226,7 +229,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         long start = System.nanoTime();
         return Retry.until(
                 () -> {
-                    SlotSet unheard = claimed().intersect(order.others());
+                    SlotSet unheard = slotsOf(order, Takeover::foreign);
                     long waited = System.nanoTime() - start;
                     boolean over = unheard.isEmpty()
                             ? waited > LONGEST_UNAWARE_NANOS || !isUnaware(order)
@@ -236,50 +239,27 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 () -> node.refresh().compose(read -> vertx.timer(HEARSAY_POLL_MILLIS)));
     }
 
-    /** Whether it is a replica that knows an owner of the shard's slots, and that is not the primary it follows. */
     private boolean isUnaware(Order.Promote order) {
-        boolean replica = node.state()
+        return takeover(order).filter(Takeover::isInVain).isPresent();
+    }
+
+    private SlotSet slotsOf(Order.Promote order, Function<Takeover, SlotSet> which) {
+        return takeover(order).map(which).orElse(SlotSet.empty());
+    }
+
+    /** By what the node has said last; empty when it is no replica. */
+    private Optional<Takeover> takeover(Order.Promote order) {
+        return node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.REPLICA)
-                .isPresent();
-        return replica
-                && !order.slots().isEmpty()
-                && !claimed().intersects(order.slots())
-                && unowned(order).isEmpty();
+                .flatMap(view -> node.clusterNodes())
+                .map(nodes -> new Takeover(
+                        order,
+                        followed().map(ClusterNodeLine::slots),
+                        ofUpperPrimary(),
+                        nodes.lines().stream().map(ClusterNodeLine::slots).toList()));
     }
 
-    /**
-     * Slots of the shard that are nobody's, as far as a replica knows: it has heard that the former primary gave them up, and not yet that
-     * its own primary took them. A takeover brings only what that one is known to own. And those {@link #ofEarlierPrimary}.
-     */
-    private SlotSet unowned(Order.Promote order) {
-        Optional<ClusterNodesReply> nodes = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA)
-                .flatMap(view -> node.clusterNodes());
-        return nodes.map(known ->
-                        known.lines().stream().map(ClusterNodeLine::slots).reduce(order.slots(), SlotSet::minus))
-                .orElse(SlotSet.empty())
-                .union(ofEarlierPrimary(order));
-    }
-
-    /**
-     * Slots of the shard that it takes a primary before its own for the owner of: one that its own followed; or, where its own has died
-     * before it could tell of any, one that has nothing of other shards.
-     */
-    private SlotSet ofEarlierPrimary(Order.Promote order) {
-        SlotSet upper = ofUpperPrimary().intersect(order.slots());
-        if (followed().isEmpty() || claimed().intersects(order.slots())) {
-            return upper;
-        }
-        return node.clusterNodes().orElseThrow().lines().stream()
-                .map(ClusterNodeLine::slots)
-                .filter(claim -> !claim.intersects(order.others()))
-                .reduce(upper, SlotSet::union)
-                .intersect(order.slots());
-    }
-
-    /** Where it last heard of its primary as a replica: the slots of that one's primary. */
     private SlotSet ofUpperPrimary() {
         return followed()
                 .flatMap(ClusterNodeLine::primary)
@@ -294,11 +274,6 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 .view()
                 .flatMap(view -> node.clusterNodes().map(nodes -> SlotCommands.meetAll(nodes, view.id())))
                 .orElse(List.of());
-    }
-
-    /** What it would own if it were promoted now. */
-    private SlotSet claimed() {
-        return followed().map(ClusterNodeLine::slots).orElse(SlotSet.empty());
     }
 
     private Optional<ClusterNodeLine> followed() {

@@ -152,21 +152,30 @@ final class FakeGossip {
 
     /** A node that hangs is sent claims all the same, and reads them before anything that is newer. */
     private void useBuffers(FakeNode node) {
-        Optional<Claim> buffered = node.unread.claim;
-        if (!node.up || node.passesForPrimary || node.hung == buffered.isPresent()) {
+        if (!node.up || node.passesForPrimary) {
             return;
         }
-        boolean primary = node.role == NodeRole.PRIMARY;
-        SlotSet slots = primary ? node.slots : slotsOfPrimary(node);
-        long configEpoch = primary ? node.configEpoch : nodes.get(node.primary.orElseThrow()).configEpoch;
-        if (node.hung) {
-            node.unread.claim = claimHeard(slots, configEpoch, node);
-            return;
+        if (node.hung && node.unread.claim.isEmpty()) {
+            node.unread.claim = claimHeard(slotsOfShard(node), epochOfShard(node), node);
+        } else if (!node.hung) {
+            node.unread.claim.ifPresent(claim -> readBuffered(node, claim));
         }
+    }
+
+    private void readBuffered(FakeNode node, Claim claim) {
         node.unread.claim = Optional.empty();
-        buffered.filter(claim -> claim.configEpoch > configEpoch && claim.slots.intersects(slots))
-                .filter(claim -> node.known.contains(claim.owner.id))
-                .ifPresent(claim -> read(node, claim));
+        boolean stronger = claim.configEpoch > epochOfShard(node) && claim.slots.intersects(slotsOfShard(node));
+        if (stronger && node.known.contains(claim.owner.id)) {
+            read(node, claim);
+        }
+    }
+
+    private SlotSet slotsOfShard(FakeNode node) {
+        return node.role == NodeRole.PRIMARY ? node.slots : slotsOfPrimary(node);
+    }
+
+    private long epochOfShard(FakeNode node) {
+        return node.role == NodeRole.PRIMARY ? node.configEpoch : nodes.get(node.primary.orElseThrow()).configEpoch;
     }
 
     private void read(FakeNode node, Claim claim) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.redis;
 
+import io.slotkeeper.core.decide.Takeover;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -9,6 +10,7 @@ import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
+import java.util.List;
 import java.util.Optional;
 
 /** What each order does to a node that answers. */
@@ -177,21 +179,19 @@ public final class FakeOrders {
         if (!hasReceived(node, order) || node.listedPrimary().isEmpty()) {
             return Result.FAILED;
         }
-        if (redis.slotsOfPrimary(node).intersects(order.others())) {
+        SlotSet brought = redis.slotsOfPrimary(node);
+        Takeover takeover = new Takeover(
+                order,
+                Optional.of(brought),
+                node.upperPrimary.isPresent() ? order.slots() : SlotSet.empty(),
+                List.copyOf(node.heardSlots.values()));
+        if (!takeover.foreign().isEmpty() || takeover.isInVain()) {
             return Result.FAILED;
         }
         if (node.upperPrimary.isPresent()) {
-            // Its agent adds the slots that the takeover does not bring.
-            node.primarySlots = order.slots();
-        } else if (!order.slots().isEmpty() && !redis.slotsOfPrimary(node).intersects(order.slots())) {
-            // What is nobody's, or of a node that has nothing of other shards: an earlier primary.
-            SlotSet added = node.heardSlots.values().stream()
-                    .filter(claim -> claim.intersects(order.others()))
-                    .reduce(order.slots(), SlotSet::minus);
-            if (added.isEmpty()) {
-                return Result.FAILED;
-            }
-            node.primarySlots = redis.slotsOfPrimary(node).union(added);
+            node.primarySlots = takeover.added();
+        } else if (!order.slots().isEmpty() && !brought.intersects(order.slots())) {
+            node.primarySlots = brought.union(takeover.added());
         }
         node.elected = true;
         redis.takeOver(node, order.formers());

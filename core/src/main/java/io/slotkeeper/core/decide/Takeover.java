@@ -1,0 +1,52 @@
+package io.slotkeeper.core.decide;
+
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which slots a replica would own after {@code CLUSTER FAILOVER TAKEOVER}, and which it has to be given besides. A takeover brings what the
+ * replica takes its primary for the owner of, and gossip may not have told it the truth yet.
+ *
+ * @param order names the slots of the shard, and those of others
+ * @param ofPrimary what it takes its primary for the owner of; empty when it lists none
+ * @param ofUpperPrimary where it last heard of its primary as a replica: the slots of that one's primary
+ * @param claims what it takes each node for the owner of
+ */
+public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet ofUpperPrimary, List<SlotSet> claims) {
+    public Takeover {
+        claims = List.copyOf(claims);
+    }
+
+    /** Slots of other shards that it would claim with a younger config epoch, so that their owner would delete its keys. */
+    public SlotSet foreign() {
+        return brought().intersect(order.others());
+    }
+
+    /**
+     * Slots of the shard that the takeover does not bring. They are nobody's as far as it knows, or those of a primary before its own: one that
+     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards.
+     */
+    public SlotSet added() {
+        boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
+        return claims.stream()
+                .filter(claim -> !untold || claim.intersects(order.others()))
+                .reduce(order.slots(), SlotSet::minus)
+                .union(ofUpperPrimary.intersect(order.slots()));
+    }
+
+    /** Those of {@link #added} of which it has to forget the owner first. */
+    public SlotSet disowned() {
+        return claims.stream().reduce(SlotSet.empty(), SlotSet::union).intersect(added());
+    }
+
+    /** Whether it would be a primary without any of the shard's slots, which can only delete its keys. */
+    public boolean isInVain() {
+        return !order.slots().isEmpty() && !brought().intersects(order.slots()) && added().isEmpty();
+    }
+
+    private SlotSet brought() {
+        return ofPrimary.orElse(SlotSet.empty());
+    }
+}

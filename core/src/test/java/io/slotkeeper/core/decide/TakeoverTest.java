@@ -1,0 +1,55 @@
+package io.slotkeeper.core.decide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TakeoverTest {
+    /** The shard has slots 0-99, the others 100-199. */
+    private static final Order.Promote ORDER = new Order.Promote(
+            SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                                  | primary | upper | claims        | foreign | added | disowned | in vain
+            it knows all                            | 0-99    | -     | 0-99 100-199  | -       | -     | -        | false
+            some slots are nobody's                 | 0-49    | -     | 0-49 100-199  | -       | 50-99 | -        | false
+            some are another's, which it leaves     | 0-49    | -     | 0-49 50-99    | -       | -     | -        | false
+            some have gone to another shard         | 0-119   | -     | 0-119 120-199 | 100-119 | -     | -        | false
+            it takes its primary for a replica      | -       | 0-119 | 0-119 120-199 | -       | 0-99  | 0-99     | false
+            its primary died before it told of any  | -       | -     | 0-99 100-199  | -       | 0-99  | 0-99     | false
+            and their owner has slots of others too | -       | -     | 0-199         | -       | -     | -        | true
+            it lists no primary                     |         | -     | 0-99 100-199  | -       | -     | -        | true
+            """)
+    void slotsOfAPromotedReplica(
+            String name,
+            String primary,
+            String upper,
+            String claims,
+            String foreign,
+            String added,
+            String disowned,
+            boolean inVain) {
+        Takeover takeover = new Takeover(
+                ORDER,
+                Optional.ofNullable(primary).map(TakeoverTest::slots),
+                slots(upper),
+                Stream.of(claims.split(" ", -1)).map(SlotSet::parse).toList());
+
+        assertThat(takeover.foreign()).isEqualTo(slots(foreign));
+        assertThat(takeover.added()).isEqualTo(slots(added));
+        assertThat(takeover.disowned()).isEqualTo(slots(disowned));
+        assertThat(takeover.isInVain()).isEqualTo(inVain);
+    }
+
+    private static SlotSet slots(String text) {
+        return text.equals("-") ? SlotSet.empty() : SlotSet.parse(text);
+    }
+}
