@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 
 /** Redis processes, an agent beside each, and the part of the coordinator: hears reports, gives orders. */
 final class AgentHarness implements AutoCloseable {
@@ -136,6 +137,12 @@ final class AgentHarness implements AutoCloseable {
             harness.startAgent(harness.options(i));
         }
         return harness;
+    }
+
+    /** A server of some kind; without one the test is skipped. */
+    static RedisBinary serverOrSkip(String name, Predicate<RedisBinary> kind) {
+        return RedisBinary.find(kind)
+                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.FURTHER));
     }
 
     AgentOptions options(int index) {

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -21,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Servers move whole slots by themselves, and are stopped in the middle. Needs a server that can, such as Valkey 9: name its binary by
- * {@code -Dslotkeeper.redis.binary}. What the agent sends to others is tested by {@link AtomicContractIT}.
+ * Servers move whole slots by themselves, and are stopped in the middle. Needs Valkey 9.
+ * What the agent sends to others is tested by {@link AtomicContractIT}.
  */
 class AtomicSlotsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299,400");
@@ -32,8 +31,7 @@ class AtomicSlotsIT {
 
     @BeforeEach
     void form() {
-        RedisBinary binary = RedisBinary.find();
-        assumeTrue(binary.major() >= 9, "this server cannot move slots by itself; Valkey 9 can");
+        RedisBinary binary = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
         harness = LooseEndsIT.formedWithReplicas(binary, options -> options.withLine("enable-debug-command yes"));
         assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures())
                 .containsEntry(SlotOrder.CountKeys.ATOMIC, 1L);

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
@@ -21,10 +20,10 @@ class StrayReplicaIT {
 
     @Test
     void followsAgainWithItsKeys() {
-        RedisBinary binary = RedisBinary.find();
-        assumeTrue(
-                !binary.isValkey() && (binary.major() > 7 || binary.version().matches("7\\.[24]\\..*")),
-                "needs Redis 7.2 or later: -D" + RedisBinary.PROPERTY);
+        RedisBinary binary = AgentHarness.serverOrSkip(
+                "Redis 7.2 or later",
+                server -> !server.isValkey()
+                        && (server.major() > 7 || server.version().matches("7\\.[24]\\..*")));
         try (AgentHarness harness = LooseEndsIT.formed(binary, 3, options -> options.withPersistence(true))) {
             NodeId primary = harness.id(2);
             leadAstray(harness);

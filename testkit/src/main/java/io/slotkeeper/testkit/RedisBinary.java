@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,9 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * executable. It lets a whole test run use another Redis without touching the tests.
      */
     public static final String PROPERTY = "slotkeeper.redis.binary";
+
+    /** Environment variable with the paths of further servers, separated as in the PATH, for tests of what only some servers do. */
+    public static final String FURTHER = "TEST_REDIS_SERVERS";
 
     /** Where a binary came from. */
     public enum Origin {
@@ -54,6 +58,15 @@ public record RedisBinary(Path path, String version, Origin origin) {
                         + PROPERTY + "=path asks for it. Install redis-server or drop the property."));
             default -> at(Path.of(wanted));
         };
+    }
+
+    /** The first of a kind: that of {@link #find()}, or one of {@link #FURTHER}. */
+    public static Optional<RedisBinary> find(Predicate<RedisBinary> kind) {
+        Stream<RedisBinary> further = Stream.of(
+                        Objects.requireNonNullElse(System.getenv(FURTHER), "").split(File.pathSeparator, -1))
+                .filter(path -> !path.isBlank())
+                .map(path -> at(Path.of(path)));
+        return Stream.concat(Stream.of(find()), further).filter(kind).findFirst();
     }
 
     /**

@@ -19,6 +19,7 @@ import io.slotkeeper.agent.slots.PurgeSlotsHandler;
 import io.slotkeeper.agent.slots.RestoreKeysHandler;
 import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
+import io.slotkeeper.agent.slots.SlotLanes;
 import io.slotkeeper.agent.slots.TakeSlotsHandler;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
@@ -72,7 +73,10 @@ final class Handlers {
         ShortRejoin shortRejoin = new ShortRejoin(vertx, node, settings);
         configure = new ConfigureHandler(node, settings, options.credentials());
         on(OrderType.CONFIGURE, Order.Configure.class, configure);
-        on(OrderType.MEET, Order.Meet.class, new MeetHandler(node, new HostResolver(vertx), shortRejoin, visitor));
+        on(
+                OrderType.MEET,
+                Order.Meet.class,
+                new MeetHandler(vertx, node, new HostResolver(vertx), shortRejoin, visitor));
         on(OrderType.ASSIGN_SLOTS, SlotOrder.AssignSlots.class, new AssignSlotsHandler(node, shortRejoin));
         on(OrderType.YIELD, Order.Yield.class, new YieldHandler(node, fence));
         on(OrderType.FOLLOW, Order.Follow.class, new FollowHandler(node));
@@ -93,7 +97,10 @@ final class Handlers {
         SideConnection side = new SideConnection(vertx, options);
         SideConnection marks = new SideConnection(vertx, options);
         on(OrderType.TAKE_SLOTS, SlotOrder.TakeSlots.class, new TakeSlotsHandler(node, marks));
-        on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, marks));
+        on(
+                OrderType.SET_SLOTS,
+                SlotOrder.SetSlots.class,
+                new SetSlotsHandler(vertx, node, new SlotLanes(vertx, options, marks)));
         on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(side, node, options.credentials()));
         FinishedCopies finished = new FinishedCopies();
         on(

@@ -13,18 +13,24 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Introduces the node to those it does not know at their address. Done when the introductions are sent. */
 final class MeetHandler implements OrderHandler<Order.Meet> {
+    /** Both ends have shaken hands by then: each begins its part within 100 ms. */
+    private static final long HANDSHAKES_MILLIS = 250;
+
+    private final Vertx vertx;
     private final NodeWatch node;
     private final HostResolver resolver;
     private final ShortRejoin shortRejoin;
     private final Visitor visitor;
 
-    MeetHandler(NodeWatch node, HostResolver resolver, ShortRejoin shortRejoin, Visitor visitor) {
+    MeetHandler(Vertx vertx, NodeWatch node, HostResolver resolver, ShortRejoin shortRejoin, Visitor visitor) {
+        this.vertx = vertx;
         this.node = node;
         this.resolver = resolver;
         this.shortRejoin = shortRejoin;
@@ -68,7 +74,21 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
         if (requests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
+        if (isNewOwner()) {
+            vertx.setTimer(HANDSHAKES_MILLIS, over -> node.run(requests));
+        }
         return (joins() ? shortRejoin.runAhead(requests) : node.run(requests)).map(Outcome::ofReplies);
+    }
+
+    /**
+     * Redis takes no slots from a handshake with a stranger, so whom the node meets would refuse its keys until their next heartbeat, for up to
+     * some seconds. It tells them once more.
+     */
+    private boolean isNewOwner() {
+        return node.state()
+                .view()
+                .filter(view -> view.keys() == 0 && !view.slots().isEmpty())
+                .isPresent();
     }
 
     /** It owns nothing, and would accept no write if it did. */

@@ -100,7 +100,7 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
     }
 
     private static boolean isValkey(NodeReply server) {
-        return InfoReply.parse(server.text()).has("valkey_version");
+        return InfoReply.parse(server.text()).isValkey();
     }
 
     private Future<Void> give(SlotSwitch change, SlotOrder.SwitchSlots order, boolean byHearsay) {

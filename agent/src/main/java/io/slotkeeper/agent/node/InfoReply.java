@@ -65,6 +65,11 @@ public final class InfoReply {
         return number ? Long.parseLong(value) : otherwise;
     }
 
+    /** INFO server: it is Valkey, which tells the version of Redis that it comes from besides its own. */
+    public boolean isValkey() {
+        return has("valkey_version");
+    }
+
     /** INFO replication: the node is a primary. */
     public boolean isPrimary() {
         return text("role").equals("master");

@@ -1,13 +1,13 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
-import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.SlotLanes.Saying;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -39,17 +39,13 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final NodeCommands marks;
+    private final SlotLanes lanes;
 
-    /** @param marks another connection to the same node, for what takes long */
-    public SetSlotsHandler(Vertx vertx, NodeWatch node, NodeCommands marks) {
+    public SetSlotsHandler(Vertx vertx, NodeWatch node, SlotLanes lanes) {
         this.vertx = vertx;
         this.node = node;
-        this.marks = marks;
+        this.lanes = lanes;
     }
-
-    /** What is to be said about one slot. */
-    private record Saying(int slot, Request request) {}
 
     @Override
     public Future<Outcome> handle(SlotOrder.SetSlots order, Permit permit) {
@@ -120,7 +116,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
             return Future.succeededFuture(Outcome.failed(refusal.get().text()));
         }
         List<Saying> some = sayings.subList(0, Math.min(BATCH, sayings.size()));
-        return marks.run(some.stream().map(Saying::request).toList()).compose(replies -> {
+        return lanes.say(some).compose(replies -> {
             Outcome outcome = outcome(some, replies);
             return outcome.text().isEmpty()
                     ? say(sayings.subList(some.size(), sayings.size()), until, permit)

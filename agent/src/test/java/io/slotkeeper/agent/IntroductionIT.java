@@ -1,0 +1,35 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class IntroductionIT {
+    /** The first handshake makes them acquainted, and only a message after it tells of slots. */
+    @Test
+    void aNewPrimaryTellsWhomItMeetsOfItsSlotsWithoutWaitingForAHeartbeat() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2);
+                RedisProbe met = new RedisProbe(harness.redis.server(1).address())) {
+            harness.awaitView(0, view -> true);
+            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+
+            harness.done(0, new Order.Meet(List.of(harness.endpoint(1))));
+
+            Awaitility.await()
+                    .ignoreException(IllegalArgumentException.class)
+                    .until(() -> met.clusterInfo("cluster_stats_messages_meet_received"), "2"::equals);
+            assertThat(harness.awaitView(
+                                    1,
+                                    view -> view.viewDigest() == harness.view(0).viewDigest())
+                            .knownNodes())
+                    .isEqualTo(2);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** Valkey is told of many slots over several connections. */
+class SlotLanesIT {
+    private static final SlotSet SLOTS = SlotSet.parse("100-499");
+
+    private final RedisBinary valkey = AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey);
+
+    @Test
+    void allSlotsAreMarkedAndTheConnectionsClosedAgain() {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+                RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            harness.done(1, importing(harness, SLOTS));
+
+            assertThat(clients(target)).isGreaterThan(20);
+            assertMarked(harness, 1);
+            assertMarked(harness, 3);
+            Awaitility.await().until(() -> clients(target) < 10);
+
+            // Over connections that are opened anew.
+            harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.NODE, SLOTS, harness.id(0)))));
+            assertThat(clients(target)).isGreaterThan(20);
+        }
+    }
+
+    @Test
+    void aRefusalNamesItsSlot() {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+                RedisProbe source = new RedisProbe(harness.redis.server(0).address())) {
+            source.command("SET", "{" + HashTags.forSlot(177) + "}", "");
+            SlotMark given = new SlotMark(SlotMark.Kind.NODE, SLOTS, harness.id(1));
+
+            assertThat(harness.order(0, new SlotOrder.SetSlots(List.of(given))).text())
+                    .isEqualTo(KeysLeft.say(177));
+        }
+    }
+
+    @Test
+    void aNodeWithLittleRoomForClientsKeepsIt() {
+        try (AgentHarness harness =
+                        LooseEndsIT.formedWithReplicas(valkey, options -> options.withLine("maxclients 60"));
+                RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            SlotSet some = SlotSet.parse("100-199");
+            harness.done(1, importing(harness, some));
+
+            assertThat(clients(target)).isLessThan(10);
+            harness.awaitView(
+                    1, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(some));
+        }
+    }
+
+    private static SlotOrder.SetSlots importing(AgentHarness harness, SlotSet slots) {
+        return new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, slots, harness.id(0))));
+    }
+
+    private static void assertMarked(AgentHarness harness, int node) {
+        harness.awaitView(
+                node, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(SLOTS));
+    }
+
+    private static int clients(RedisProbe node) {
+        return Integer.parseInt(node.info("connected_clients"));
+    }
+}
