@@ -2,8 +2,8 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.OutsideReport;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Tells the coordinators where clients outside reach the node, now and then, so that none misses it. On the agent's event loop. */
 final class OutsideTeller {
-    private static final long TELL_MILLIS = 1000;
+    private static final long TELL_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
 
     private final Vertx vertx;
     private final Lines lines;

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.Rhythm;
+import io.slotkeeper.bus.line.Rhythm;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
-    private static final long LOOK_MILLIS = 1000;
+    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
 
     private final Vertx vertx;
     private final NodeWatch node;

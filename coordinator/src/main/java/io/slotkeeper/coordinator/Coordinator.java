@@ -114,17 +114,34 @@ public final class Coordinator {
         Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> onStop(bus::close));
         // Beside it, since it waits for others most of the time; not later, when it may lead and leases need the
         // processor.
-        Future<Integer> rehearsing = Blocking.call("rehearse", () -> Rehearsal.play(rehearsedRounds()));
+        boolean later = warmsUpLater();
+        Future<Integer> rehearsing = rehearse(later ? 1 : 1 + rehearsedRounds());
         Future<ClusterBus> ready = Future.join(joining, rehearsing)
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
                 .onSuccess(this::guard)
                 .map(v -> joining.result());
-        return alone ? startAlone(ready) : ready.compose(this::startInGroup);
+        Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
+        if (later) {
+            started.onSuccess(
+                    v -> rehearse(rehearsedRounds()).onFailure(failure -> LOG.warn("The warm-up failed.", failure)));
+        }
+        return started;
+    }
+
+    /** At its first start nobody has a lease yet, and a cluster that forms waits for Redis most of the time. */
+    private boolean warmsUpLater() {
+        return alone
+                && KnownGroup.size(options.dataDir()).isEmpty()
+                && Runtime.getRuntime().availableProcessors() > 1;
+    }
+
+    private static Future<Integer> rehearse(int rounds) {
+        return Blocking.call("rehearse", () -> Rehearsal.play(rounds));
     }
 
     /** The JVM compiles a method when it has been called 256 times, and later while it has much else to compile, as now. */
     private int rehearsedRounds() {
-        return 1 + options.control().warmUpRounds() * 4 / 3;
+        return options.control().warmUpRounds() * 4 / 3;
     }
 
     private void follow(ClusterIdentity identity) {

@@ -8,8 +8,8 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.process.CpuLimitWatch;
-import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.lease.LeaseEffect;
@@ -49,7 +49,7 @@ public final class LeaseGuard implements Guardian {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
     private static final long RETRY_MILLIS = 20;
     private static final long LAST_LOOK_MILLIS = 10;
-    private static final long NOTE_MILLIS = 1000;
+    private static final long NOTE_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
     private static final long HELD_UP_MILLIS = 20;
 
     private final Vertx vertx;

@@ -4,8 +4,8 @@ import io.slotkeeper.agent.declare.DeclaredKeeper;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeState;
-import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * started since. All on the agent's event loop.
  */
 public final class ConditionReporter {
-    private static final long LOOK_MILLIS = 1000;
+    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
     private static final long TELL_NANOS = 5_000_000_000L;
     /** At first nobody may hear it, and a change at one node says nothing before the others' state is known: it is told at every look. */
     private static final long NEW_NANOS = 15_000_000_000L;

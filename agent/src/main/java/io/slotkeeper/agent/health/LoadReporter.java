@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.Rhythm;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Tells what the node has to do, every two seconds while it answers. All on the agent's event loop. */
 public final class LoadReporter {
-    private static final long TELL_MILLIS = 2000;
+    private static final long TELL_MILLIS = 7 * Rhythm.AT_REST_MILLIS;
     private static final List<Request> QUESTIONS = List.of(
             NodeRequests.of("INFO", "clients"),
             NodeRequests.of("INFO", "memory"),

@@ -1,8 +1,8 @@
 package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.bench.cluster.Disposable;
-import io.slotkeeper.bus.Rhythm;
 import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.cli.process.Parts;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.testkit.FreePorts;

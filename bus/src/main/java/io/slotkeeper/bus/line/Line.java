@@ -131,7 +131,7 @@ final class Line {
         silentTicks = 0;
     }
 
-    /** Nothing has come for a second, although every end says something four times a second. */
+    /** Nothing has come for more than a second, although every end says something at each tick. */
     boolean isSilent() {
         return silentTicks > SILENT_TICKS;
     }

@@ -10,6 +10,8 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -20,11 +22,10 @@ import javax.net.ssl.SSLException;
 public final class LineStation {
     private static final long DIAL_MILLIS = 100;
     /** While there is a line to everybody: how soon one to a coordinator is opened that has just come. */
-    private static final long DIAL_AT_REST_MILLIS = 500;
+    private static final long DIAL_AT_REST_MILLIS = 2 * Rhythm.AT_REST_MILLIS;
 
-    private static final long LOOK_MILLIS = 250;
     /** Half a minute: an agent that was paused goes on with its line, and needs its lease at once. */
-    private static final int PATIENCE_TICKS = 120;
+    private static final int PATIENCE_TICKS = 100;
     /** As Redis derives the port of its cluster bus. */
     private static final int OFFSET = 10_000;
 
@@ -37,7 +38,7 @@ public final class LineStation {
     private final Switchboard switchboard;
     private Optional<NetServer> server = Optional.empty();
     private Optional<Dialer> dialer = Optional.empty();
-    private boolean closed;
+    private final List<Rhythm> rhythms = new ArrayList<>();
 
     /** Lines that are open to everybody who reaches them. */
     public LineStation(Vertx vertx) {
@@ -55,7 +56,7 @@ public final class LineStation {
         this.identity = identity;
         this.context = vertx.getOrCreateContext();
         this.switchboard = new Switchboard(context, process);
-        context.runOnContext(v -> repeat(LOOK_MILLIS, switchboard::tick));
+        context.runOnContext(v -> rhythms.add(Rhythm.join(vertx, Rhythm.AT_REST_MILLIS, switchboard::tick)));
     }
 
     /** Where a coordinator with that cluster port takes lines, unless something else has the port. */
@@ -120,31 +121,19 @@ public final class LineStation {
     }
 
     private void keepDialling(Dialer caller) {
-        if (!closed) {
-            caller.tick();
-            vertx.setTimer(caller.isComplete() ? DIAL_AT_REST_MILLIS : DIAL_MILLIS, timer -> keepDialling(caller));
-        }
+        caller.tick();
+        rhythms.add(Rhythm.start(vertx, () -> caller.isComplete() ? DIAL_AT_REST_MILLIS : DIAL_MILLIS, caller::tick));
     }
 
     /** Closes all lines; whatever is sent from now on is lost. To be called before the contexts of those who listen end. */
     public Future<Void> close() {
         Promise<Void> done = Promise.promise();
         context.runOnContext(v -> {
-            closed = true;
+            rhythms.forEach(Rhythm::stop);
             dialer.ifPresent(Dialer::end);
             switchboard.close();
             server.map(NetServer::close).orElse(Future.succeededFuture()).onComplete(done);
         });
         return done.future();
-    }
-
-    /** Counts anew each time, so that a pause of the process is followed by one tick and not by all that it missed. */
-    private void repeat(long millis, Runnable tick) {
-        vertx.setTimer(millis, timer -> {
-            if (!closed) {
-                repeat(millis, tick);
-                tick.run();
-            }
-        });
     }
 }

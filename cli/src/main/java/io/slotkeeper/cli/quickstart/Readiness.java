@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Waits until the cluster says that it is ready and every shard has taken a write; tells what it waits for. */
 final class Readiness {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_MILLIS = 25;
 
     private final CoordinatorClient client;
     private final WriteProbe probe;

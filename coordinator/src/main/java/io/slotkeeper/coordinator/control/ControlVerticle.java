@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.Rhythm;
+import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.context.ControlEvent;

@@ -1,4 +1,4 @@
-package io.slotkeeper.bus;
+package io.slotkeeper.bus.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
