@@ -27,6 +27,8 @@ class MisleadingServerIT {
             harness.formPair();
             RedisServer server = harness.redis.server(0);
             command(server, "SET", "k", "1");
+            // The child that sent the replica its copy is waited for only ten times a second.
+            await().until(() -> command(server, "INFO", "persistence").contains("rdb_bgsave_in_progress:0"));
             command(server, "CONFIG", "SET", "rdb-key-save-delay", "100000000");
             command(server, "BGSAVE");
             ProcessHandle child = ProcessHandle.of(server.pid())
