@@ -502,7 +502,8 @@
                 <ignoredUnusedDeclaredDependencies>
                   <!-- Aggregators and annotation processors: nothing in them is named by our classes. -->
                   <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
-                  <ignoredUnusedDeclaredDependency>net.jqwik:jqwik</ignoredUnusedDeclaredDependency>
+                  <ignoredUnusedDeclaredDependency>org.junit.platform:junit-platform-suite</ignoredUnusedDeclaredDependency>
+                <ignoredUnusedDeclaredDependency>net.jqwik:jqwik</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.openjdk.jmh:jmh-generator-annprocess</ignoredUnusedDeclaredDependency>
                   <!-- Used through the testkit's Browser. -->
                   <ignoredUnusedDeclaredDependency>org.seleniumhq.selenium:*</ignoredUnusedDeclaredDependency>

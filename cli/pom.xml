@@ -13,6 +13,7 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
+    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>
@@ -105,6 +106,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
@@ -141,6 +147,31 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <!-- AllOnSharedClustersIT runs these. -->
+            <exclude>**/system/AgentLossIT.java</exclude>
+            <exclude>**/system/ApplicationsIT.java</exclude>
+            <exclude>**/system/BackupIT.java</exclude>
+            <exclude>**/system/CoordinatorLossIT.java</exclude>
+            <exclude>**/system/DashboardDialogsIT.java</exclude>
+            <exclude>**/system/DashboardIT.java</exclude>
+            <exclude>**/system/DeclarationsIT.java</exclude>
+            <exclude>**/system/ForeignChangeIT.java</exclude>
+            <exclude>**/system/ImportIT.java</exclude>
+            <exclude>**/system/InterfacesIT.java</exclude>
+            <exclude>**/system/MaintenanceIT.java</exclude>
+            <exclude>**/system/MigrationIT.java</exclude>
+            <exclude>**/system/MovingKeysIT.java</exclude>
+            <exclude>**/system/NetworkCutIT.java</exclude>
+            <exclude>**/system/PrimaryCrashIT.java</exclude>
+            <exclude>**/system/ProcessFaultsIT.java</exclude>
+            <exclude>**/system/StreamIT.java</exclude>
+            <exclude>**/system/SwitchoverIT.java</exclude>
+            <exclude>**/system/TopologyPortIT.java</exclude>
+          </excludes>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -9,10 +9,9 @@ import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Agents die or hang while their nodes are well: nothing may happen to the nodes. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class AgentLossIT {
     private static final Duration QUIET = Duration.ofSeconds(10);
     /** An agent calls a node hung that has not answered for so long, whatever its process does. */

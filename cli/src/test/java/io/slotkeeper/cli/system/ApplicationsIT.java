@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.ClientKillParams;
@@ -28,7 +27,7 @@ import redis.clients.jedis.params.ClientKillParams.SkipMe;
  * Applications with the adapters write and read while primaries are killed, frozen and replaced: none of them hears of it. All clients run
  * at once, against the same faults.
  */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class ApplicationsIT {
     /** For a busy machine; docs/clients.md has what a quiet one does. */
     private static final Duration LONGEST_GAP = Duration.ofSeconds(5);

@@ -16,12 +16,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Everything of a cluster is saved while it works, and restored into one of another shape. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class BackupIT {
     private static final String LIBRARY =
             "#!lua name=backed_up\nredis.register_function{function_name='answer', callback=function() return 42 end,"

@@ -12,10 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The only coordinator dies: clients notice nothing, and it goes on from its log. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class CoordinatorLossIT {
     /** It takes half a second on an idle machine; agents on a saturated one took 8 s to find the third coordinator in 25 s. */
     private static final Duration BOUND = Duration.ofSeconds(15);

@@ -8,10 +8,9 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A cluster is maintained, handed back and adopted by clicks alone. What else can be clicked is tested with the coordinator. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class DashboardDialogsIT {
     private static final String CLUSTER = "What can be done to the cluster";
     private static final String SHARD = "More for s1";

@@ -12,12 +12,11 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The dashboard of a real cluster in a real browser. {@code -Dslotkeeper.page.rounds=20} measures so many failovers, from the kill to the page.
  */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class DashboardIT {
     private static final int ROUNDS = Integer.getInteger("slotkeeper.page.rounds", 1);
     private static final String S1 = "[aria-label='Shard s1']";

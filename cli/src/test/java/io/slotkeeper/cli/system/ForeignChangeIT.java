@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 
 /** Slots that somebody moves or opens by hand go where the slot map has them, with their keys. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class ForeignChangeIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
     private static final int MOVED = 20;

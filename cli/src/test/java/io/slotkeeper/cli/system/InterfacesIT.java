@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Failover and switchover by every public way. REST itself is used by all other tests. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class InterfacesIT {
     private static final Path PROTOCOL = Path.of("..", "docs", "protocol.md");
     private static final Duration START = Duration.ofMinutes(4);

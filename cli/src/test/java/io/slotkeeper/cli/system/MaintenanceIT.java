@@ -8,10 +8,9 @@ import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Somebody works on the cluster: pauses, and planned restarts of single nodes. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class MaintenanceIT {
     private static final Duration QUIET = Duration.ofSeconds(2);
     private static final Duration BOUND = Duration.ofSeconds(20);

@@ -15,12 +15,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Slots move with their keys while a client reads and writes them, whatever dies meanwhile. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class MigrationIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
     private static final int SLOTS = 300;

@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Keys that a move meets trouble with: copies, no memory, keys that end on the way, keys that are too big. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class MovingKeysIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
     private static final int SLOT = 700;

@@ -10,11 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Hosts that are cut off, in every direction, and what their clients and all others see of it. */
 @Tag("faults")
-@ExtendWith(SharedHosts.class)
+@OnSharedHosts
 class NetworkCutIT {
     /** The lease and the time to fence, at the defaults. */
     private static final Duration FENCED = Duration.ofMillis(1_250);

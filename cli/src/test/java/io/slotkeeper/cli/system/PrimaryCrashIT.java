@@ -14,10 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** kill -9 of primaries under write load. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class PrimaryCrashIT {
     private static final int KILLS = 6;
     private static final Duration BOUND = Duration.ofSeconds(20);

@@ -7,11 +7,10 @@ import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Processes that are killed or frozen, several at once. */
 @Tag("faults")
-@ExtendWith(SharedHosts.class)
+@OnSharedHosts
 class ProcessFaultsIT {
     private static final int CLIENTS = 100;
     private static final Duration SHORT_FREEZE = Duration.ofMillis(400);

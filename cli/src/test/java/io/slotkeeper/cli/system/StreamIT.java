@@ -12,12 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
 /** Readers of the slot map see every version once, however often they come back. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class StreamIT {
     private static final int PROMOTIONS = 50;
     private static final int FAILOVER_EVERY = 10;

@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Planned promotions: nothing acknowledged is lost, and what cannot work is refused or undone. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class SwitchoverIT {
     private static final int ROUNDS = 20;
 

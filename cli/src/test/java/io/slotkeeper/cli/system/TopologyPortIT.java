@@ -23,13 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Clients that know nothing but a coordinator's topology port. */
-@ExtendWith(SharedCluster.class)
+@OnSharedCluster
 class TopologyPortIT {
     /** Spread over all slots. */
     private static final List<String> KEYS =
