@@ -24,16 +24,16 @@ class SlotLanesIT {
     void allSlotsAreMarkedAndTheConnectionsClosedAgain() {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
-            harness.done(1, importing(harness, SLOTS));
+            assertThat(connectionsFor(harness, importing(harness, SLOTS), target))
+                    .isGreaterThan(20);
 
-            assertThat(clients(target)).isGreaterThan(20);
             assertMarked(harness, 1);
             assertMarked(harness, 3);
             Awaitility.await().until(() -> clients(target) < 10);
 
-            // Over connections that are opened anew.
-            harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.NODE, SLOTS, harness.id(0)))));
-            assertThat(clients(target)).isGreaterThan(20);
+            SlotMark closed = new SlotMark(SlotMark.Kind.STABLE, SLOTS, harness.id(1));
+            assertThat(connectionsFor(harness, new SlotOrder.SetSlots(List.of(closed)), target))
+                    .isGreaterThan(20);
         }
     }
 
@@ -55,9 +55,9 @@ class SlotLanesIT {
                         LooseEndsIT.formedWithReplicas(valkey, options -> options.withLine("maxclients 60"));
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             SlotSet some = SlotSet.parse("100-199");
-            harness.done(1, importing(harness, some));
 
-            assertThat(clients(target)).isLessThan(10);
+            assertThat(connectionsFor(harness, importing(harness, some), target))
+                    .isLessThan(10);
             harness.awaitView(
                     1, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(some));
         }
@@ -70,6 +70,13 @@ class SlotLanesIT {
     private static void assertMarked(AgentHarness harness, int node) {
         harness.awaitView(
                 node, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(SLOTS));
+    }
+
+    /** How many the target takes while its agent carries the order out. */
+    private static long connectionsFor(AgentHarness harness, SlotOrder.SetSlots order, RedisProbe target) {
+        long before = Long.parseLong(target.info("total_connections_received"));
+        harness.done(1, order);
+        return Long.parseLong(target.info("total_connections_received")) - before;
     }
 
     private static int clients(RedisProbe node) {
