@@ -100,6 +100,8 @@ final class AgentJvms implements AutoCloseable {
     /** Restarts one as another release, with more words than it had at first. */
     void replace(String name, Release release, List<String> more) {
         get(name).replaceBy(release, HEAP, more);
+        // Until they miss the one before, the coordinators call all well.
+        get(name).awaitOutput("agent " + name + " runs", SystemCluster.SOON);
     }
 
     /** Where an agent finds its node. */

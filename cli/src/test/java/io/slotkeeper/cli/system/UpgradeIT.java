@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class UpgradeIT {
     private static final int DAYS = 30;
-    /** Right after a switchover the former primary has yet to follow. */
-    private static final List<String> NOT_YET = List.of("REPLICA_NOT_IN_SYNC", "NO_ELIGIBLE_REPLICA");
+    /** Right after a switchover the former primary has yet to follow; an agent that has just started has yet to tell of its node. */
+    private static final List<String> NOT_YET = List.of("REPLICA_NOT_IN_SYNC", "NO_ELIGIBLE_REPLICA", "PRIMARY_DOWN");
 
     private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
     private static final List<String> AGENTS = List.of("a1", "a2");
