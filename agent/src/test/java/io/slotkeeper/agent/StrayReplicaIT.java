@@ -18,15 +18,17 @@ import org.junit.jupiter.api.Test;
 class StrayReplicaIT {
     private static final int KEYS = 3;
 
+    /** The fault is a race between two messages, which about one attempt in eight loses. */
+    private static final int ATTEMPTS = 8;
+
     @Test
     void followsAgainWithItsKeys() {
         RedisBinary binary = AgentHarness.serverOrSkip(
                 "Redis 7.2 or later",
                 server -> !server.isValkey()
                         && (server.major() > 7 || server.version().matches("7\\.[24]\\..*")));
-        try (AgentHarness harness = LooseEndsIT.formed(binary, 3, options -> options.withPersistence(true))) {
+        try (AgentHarness harness = withStrayReplica(binary)) {
             NodeId primary = harness.id(2);
-            leadAstray(harness);
             NodeView stray = harness.awaitView(
                     1, view -> view.role() == NodeRole.REPLICA && view.primary().isEmpty());
             assertThat(stray.keys()).isEqualTo(KEYS);
@@ -41,6 +43,25 @@ class StrayReplicaIT {
             assertThat(mended.keys()).isEqualTo(KEYS);
             assertThat(mended.config().allowsMigration()).isFalse();
         }
+    }
+
+    private static AgentHarness withStrayReplica(RedisBinary binary) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            AgentHarness harness = LooseEndsIT.formed(binary, 3, options -> options.withPersistence(true));
+            boolean astray = false;
+            try (RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
+                leadAstray(harness);
+                astray = replica.myself().primary();
+            } finally {
+                if (!astray) {
+                    harness.close();
+                }
+            }
+            if (astray) {
+                return harness;
+            }
+        }
+        throw new AssertionError("the server did not show its fault in " + ATTEMPTS + " attempts");
     }
 
     /** Node 0 becomes the replica of node 1 while that is down, and tells it so when node 1 is the replica of node 2. */
@@ -73,6 +94,8 @@ class StrayReplicaIT {
         awaitFollowing(harness, 1, third);
         harness.awaitView(1, view -> view.synced() && view.linkUp());
         harness.redis.server(0).restart();
+        // From then on it tells that no more.
+        awaitFollowing(harness, 0, third);
     }
 
     /** As the node has it on its disk: it writes that down before it answers again. */
