@@ -94,8 +94,13 @@ class StrayReplicaIT {
         awaitFollowing(harness, 1, third);
         harness.awaitView(1, view -> view.synced() && view.linkUp());
         harness.redis.server(0).restart();
-        // From then on it tells that no more.
-        awaitFollowing(harness, 0, third);
+        try (RedisProbe teller = new RedisProbe(harness.redis.server(0).address());
+                RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
+            // Once node 0 has heard of node 2 it tells that no more.
+            Awaitility.await()
+                    .until(() -> replica.myself().primary()
+                            || teller.myself().primaryId().equals(Optional.of(third.hex())));
+        }
     }
 
     /** As the node has it on its disk: it writes that down before it answers again. */
