@@ -39,10 +39,10 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
 
     @Override
     public Future<Outcome> handle(Order.Meet order, Permit permit) {
-        return node.refresh().compose(read -> resolver.resolve(order.peers())).compose(this::meet);
+        return node.refresh().compose(read -> resolver.resolve(order.peers())).compose(peers -> meet(peers, permit));
     }
 
-    private Future<Outcome> meet(List<Endpoint> peers) {
+    private Future<Outcome> meet(List<Endpoint> peers, Permit permit) {
         ClusterNodesReply known = node.clusterNodes().orElse(new ClusterNodesReply(List.of()));
         List<Endpoint> unknown = peers.stream()
                 .filter(peer -> known.node(peer.id())
@@ -50,7 +50,7 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                         .isEmpty())
                 .toList();
         // One that joins is alone: nothing is mixed up by whom it meets, and others wait for it.
-        return joins() ? introduce(unknown) : present(unknown).compose(this::introduce);
+        return joins() ? introduce(unknown, permit) : present(unknown).compose(there -> introduce(there, permit));
     }
 
     /** Without those whose address is another server's by now: an introduction would make two clusters one. */
@@ -62,7 +62,7 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                 .toList());
     }
 
-    private Future<Outcome> introduce(List<Endpoint> peers) {
+    private Future<Outcome> introduce(List<Endpoint> peers, Permit permit) {
         List<Request> requests = peers.stream()
                 .map(peer -> NodeRequests.of(
                         "CLUSTER",
@@ -75,9 +75,16 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
             return Future.succeededFuture(Outcome.DONE);
         }
         if (isNewOwner()) {
-            vertx.setTimer(HANDSHAKES_MILLIS, over -> node.run(requests));
+            vertx.setTimer(HANDSHAKES_MILLIS, over -> repeat(requests, permit));
         }
         return (joins() ? shortRejoin.runAhead(requests) : node.run(requests)).map(Outcome::ofReplies);
+    }
+
+    /** Not when a later decision has come meanwhile: the node may be a former primary by now, which is introduced to nobody. */
+    private void repeat(List<Request> introductions, Permit permit) {
+        if (permit.refusal().isEmpty() && isNewOwner()) {
+            node.run(introductions);
+        }
     }
 
     /**
