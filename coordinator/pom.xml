@@ -67,8 +67,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
-      <scope>runtime</scope>
+      <artifactId>ratis-metrics-api</artifactId>
     </dependency>
     <!-- Served to browsers by the dashboard; no class of it is used. -->
     <dependency>

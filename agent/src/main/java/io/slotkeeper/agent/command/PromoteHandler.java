@@ -30,10 +30,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Makes the node the primary of its shard: waits for the replication offset, then sends {@code MULTI},
- * {@code CLUSTER FAILOVER TAKEOVER}, the marks of open slots, {@code CLUSTER FORGET} of former primaries whose claims the node
- * has not heard of, {@code EXEC} and all questions of the verification as one pipeline, so that one round trip decides. What the node says
- * afterwards counts, not what it answered to the takeover: that makes repeating harmless.
+ * Makes the node the primary of its shard: waits for the replication offset, then sends {@code CLUSTER FAILOVER TAKEOVER} and all
+ * questions of the verification as one pipeline, so that one round trip decides. Marks of open slots, and {@code CLUSTER FORGET} of former
+ * primaries whose claims the node has not heard of, are in one transaction with it. What the node says afterwards counts, not what it
+ * answered to the takeover: that makes repeating harmless.
  */
 final class PromoteHandler implements OrderHandler<Order.Promote> {
     private static final long LONGEST_WAIT_NANOS = 5_000_000_000L;
@@ -194,12 +194,12 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY)
                 .isPresent();
-        if (!promoted) {
+        if (!promoted && requests.size() > 1) {
             requests.add(0, NodeRequests.of("MULTI"));
             requests.add(NodeRequests.of("EXEC"));
-            if (node.state().view().filter(NodeView::syncHeld).isPresent()) {
-                requests.add(0, MARK_AS_ELECTED);
-            }
+        }
+        if (!promoted && node.state().view().filter(NodeView::syncHeld).isPresent()) {
+            requests.add(0, MARK_AS_ELECTED);
         }
         return requests;
     }
@@ -298,7 +298,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
     }
 
-    /** The takeover's own error comes inside EXEC's array. */
+    /** In a transaction the takeover's own error comes inside EXEC's array. */
     private static String error(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (reply.isError()) {

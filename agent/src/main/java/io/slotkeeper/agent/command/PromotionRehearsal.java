@@ -39,9 +39,9 @@ final class PromotionRehearsal {
         this.handler = new PromoteHandler(vertx, new Spared(node), new OwnPromises(), () -> {});
     }
 
-    /** Once up to a deadline that has passed, once to the end. What comes of it says nothing. */
-    void play() {
-        carryOut(1, System.nanoTime()).onComplete(late -> carryOut(0, Long.MAX_VALUE));
+    /** Once up to a deadline that has passed, once to the end. Its outcome says nothing; it fails when the node is lost. */
+    Future<?> play() {
+        return carryOut(1, System.nanoTime()).compose(late -> carryOut(0, Long.MAX_VALUE));
     }
 
     private Future<?> carryOut(long minOffset, long notAfterNanos) {

@@ -14,6 +14,7 @@ import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -243,8 +244,12 @@ public final class NodeConnection implements NodeCommands {
             brokenAt = System.nanoTime();
             unclear = 0;
             // The attempt is made before anyone is told, since its refusal is the news that matters.
-            connect();
+            Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.refusal(address) : Optional.empty();
+            if (refusal.isEmpty()) {
+                connect();
+            }
             listener.broken();
+            refusal.ifPresent(cause -> attemptFailed(ConnectFailure.REFUSED, cause));
         }
     }
 

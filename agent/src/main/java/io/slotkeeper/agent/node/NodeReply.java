@@ -57,7 +57,9 @@ public record NodeReply(Optional<Response> value, String error) {
 
     /** Number of elements of an array, 0 for anything else. */
     public int size() {
-        return value.filter(Response::isArray).map(Response::size).orElse(0);
+        return value.filter(reply -> reply.type() == ResponseType.MULTI && reply.isArray())
+                .map(Response::size)
+                .orElse(0);
     }
 
     /** An element of an array. */

@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Request;
+import io.vertx.redis.client.impl.types.SimpleStringType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +23,12 @@ class PromotionRehearsalTest {
     void tellsTheNodeNothing() {
         Vertx vertx = Vertx.vertx();
         RecordingNode node = new RecordingNode();
-        new PromotionRehearsal(vertx, node).play();
-        assertThat(node.commands).hasSize(3).allMatch(command -> command.contains("ping"));
+        assertThat(new PromotionRehearsal(vertx, node).play().succeeded()).isTrue();
+        assertThat(node.commands).singleElement().matches(command -> command.contains("ping"));
         vertx.close();
     }
 
-    /** Answers everything at once, with nothing. */
+    /** Answers everything at once, with OK. */
     private static final class RecordingNode implements WatchedNode {
         final List<String> commands = new ArrayList<>();
 
@@ -60,7 +61,7 @@ class PromotionRehearsalTest {
         @Override
         public Future<List<NodeReply>> run(List<Request> requests) {
             return Future.succeededFuture(requests.stream()
-                    .map(request -> new NodeReply(Optional.empty(), ""))
+                    .map(request -> new NodeReply(Optional.of(SimpleStringType.OK), ""))
                     .toList());
         }
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.redis.client.impl.types.SimpleStringType;
 import org.junit.jupiter.api.Test;
 
 class NodeReplyTest {
@@ -11,5 +12,10 @@ class NodeReplyTest {
                 "ERR unknown command 'MIGRATE', with args beginning with: 'host' '7000' 'AUTH' 'secret' ");
         assertThat(reply.error()).isEqualTo("ERR unknown command 'MIGRATE'");
         assertThat(NodeReply.error("LOADING Redis is loading").error()).isEqualTo("LOADING Redis is loading");
+    }
+
+    @Test
+    void aWordHasNoElements() {
+        assertThat(NodeReply.of(SimpleStringType.OK).size()).isZero();
     }
 }

@@ -7,8 +7,12 @@ import io.slotkeeper.cli.client.FollowedSlots;
 import io.slotkeeper.cli.command.ChangeView;
 import io.slotkeeper.cli.process.StopSignal;
 
-/** Prints every change of the slot map as lines, where there is no terminal to draw on. */
-record ChangeLines(CoordinatorClient client, Narrator narrator) {
+/**
+ * Prints every change of the slot map as lines, where there is no terminal to draw on.
+ *
+ * @param tellCauses tells what has happened and was not told yet, so that it stands before the change that it has caused
+ */
+record ChangeLines(CoordinatorClient client, Narrator narrator, Runnable tellCauses) {
     /** Prints what came after a version. Blocks until the signal comes. */
     void follow(long since, StopSignal signal) {
         Thread reader = new Thread(() -> read(since, signal), "quickstart-changes");
@@ -28,6 +32,7 @@ record ChangeLines(CoordinatorClient client, Narrator narrator) {
 
     private void print(JsonNode frame) {
         if (frame.path("type").asText().equals("change")) {
+            tellCauses.run();
             ChangeView.lines(narrator.terminal(), frame).lines().forEach(narrator::line);
         }
     }

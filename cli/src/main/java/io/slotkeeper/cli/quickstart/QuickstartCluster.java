@@ -87,6 +87,11 @@ public final class QuickstartCluster implements AutoCloseable {
         directory.markFormed();
     }
 
+    /** Tells of nodes that have ended, now and not with the next look. Only after the start; from any thread. */
+    void noticeEnds() {
+        nodes.noticeEnds();
+    }
+
     /** Stops everything; leaves no process, and no file but the data directory the user named. */
     @Override
     public synchronized void close() {

@@ -109,7 +109,7 @@ final class QuickstartSession {
 
     private void show(long since, StopSignal signal) {
         if (!LiveView.open(cluster.client(), narrator, signal)) {
-            new ChangeLines(cluster.client(), narrator).follow(since, signal);
+            new ChangeLines(cluster.client(), narrator, cluster::noticeEnds).follow(since, signal);
         }
     }
 

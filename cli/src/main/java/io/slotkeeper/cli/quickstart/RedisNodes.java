@@ -7,6 +7,8 @@ import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,11 @@ final class RedisNodes implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
     private static final int SIGNAL_BASE = 128;
 
+    /** To hear of an end at once would take the processor from the failover that follows it. */
+    private static final long LOOK_MILLIS = 200;
+
     private final List<RedisServer> servers = new ArrayList<>();
+    private final Set<RedisServer> running = ConcurrentHashMap.newKeySet();
     private final Duration restartDelay;
     private final ScheduledExecutorService scheduler;
     private final Consumer<String> news;
@@ -52,10 +58,10 @@ final class RedisNodes implements AutoCloseable {
 
     /** Starts all. */
     void start() {
-        servers.forEach(server -> {
-            server.start();
-            watch(server);
-        });
+        servers.forEach(this::run);
+        // It ends with the scheduler.
+        ScheduledFuture<?> unused =
+                scheduler.scheduleWithFixedDelay(this::noticeEnds, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -74,19 +80,19 @@ final class RedisNodes implements AutoCloseable {
         servers.parallelStream().forEach(RedisServer::stop);
     }
 
-    private void watch(RedisServer server) {
-        server.onExit()
-                .thenAccept(code -> {
-                    if (!stopping) {
-                        news.accept("redis-server " + server.port() + " (pid " + server.pid() + ") " + ended(code)
-                                + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
-                        schedule(server);
-                    }
-                })
-                .exceptionally(failure -> {
-                    news.accept("redis-server " + server.port() + " is not started again: " + failure);
-                    return null;
-                });
+    /** Tells of those that have ended since the last look, and plans their restart. */
+    synchronized void noticeEnds() {
+        for (RedisServer server : servers) {
+            if (!stopping && !server.isAlive() && running.remove(server)) {
+                news.accept("redis-server " + server.port() + " (pid " + server.pid() + ") "
+                        + ended(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
+                schedule(server);
+            }
+        }
+    }
+
+    private void run(RedisServer server) {
+        running.add(server.start());
     }
 
     private void schedule(RedisServer server) {
@@ -100,8 +106,7 @@ final class RedisNodes implements AutoCloseable {
             return;
         }
         try {
-            server.start();
-            watch(server);
+            run(server);
             news.accept("redis-server " + server.port() + " runs again, pid " + server.pid());
             if (stopping) {
                 server.stop();

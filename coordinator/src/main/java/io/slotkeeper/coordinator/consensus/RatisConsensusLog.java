@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -160,12 +161,18 @@ public final class RatisConsensusLog implements ConsensusLog {
         Proposal proposal = proposals.begin();
         try {
             // The outcome goes to the proposal; nothing is left in the returned future.
-            var unused = server.submitClientRequestAsync(requestFor(proposal, record))
+            var unused = entrance()
+                    .submitClientRequestAsync(requestFor(proposal, record))
                     .whenComplete((reply, error) -> settle(proposal, reply, error));
         } catch (IOException e) {
             proposals.failed(proposal, e, leader());
         }
         return proposal.outcome().minimalCompletionStage();
+    }
+
+    /** The server would hand a request to a thread of its own and wait for that one; its part for the group takes it on the caller's. */
+    private RaftClientAsynchronousProtocol entrance() throws IOException {
+        return server.getDivision(group) instanceof RaftClientAsynchronousProtocol direct ? direct : server;
     }
 
     /** Success was already told from the apply path; only failures are news here. */
