@@ -26,7 +26,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Kills primaries of one cluster under load, one shard after the other:
  *
  * <ol>
- *   <li>let the load run until it is warm, once;
+ *   <li>let the load run until it is warm, also in what it does after an error, once;
  *   <li>wait until everything is in sync, then for some writes and a random part of a heartbeat interval;
  *   <li>SIGKILL the shard's primary;
  *   <li>the time ends with the OK of a write to that shard that was <em>sent</em> after the signal and answered by another
@@ -75,6 +75,7 @@ final class FailoverRounds {
 
     private FailoverOutcome measure() {
         cluster.awaitHealthy();
+        RetryWarmUp.run(cluster.addresses());
         try (KillWitness witness = witness();
                 WriteLoad load = shape.start(cluster.addresses())) {
             load.awaitMore(WRITES_BEFORE, WRITES_LIMIT);
