@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
 
 /** One connection to another process, and what is known of it. All on the context of its {@link Switchboard}. */
 final class Line {
-    private static final int SILENT_TICKS = 4;
+    private static final int SILENT_TICKS = 6;
+
+    /** After so many whole ticks without a word this end says that it is alive. */
+    private static final int QUIET_TICKS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
 
@@ -27,8 +30,8 @@ final class Line {
     private final Map<Long, Promise<byte[]>> questions = new HashMap<>();
     private String process = "";
     private int silentTicks;
-    /** Something was sent since the last tick, which says as much as {@link LineFrame#ALIVE}. */
-    private boolean hasSpoken;
+    /** Ticks since something was sent, which says as much as {@link LineFrame#ALIVE}. */
+    private int quietTicks;
 
     /** Messages of this turn of the event loop: a write costs both ends more than all else that they do with one. */
     private Buffer unsent = Buffer.buffer();
@@ -64,7 +67,7 @@ final class Line {
     }
 
     void write(LineFrame frame) {
-        hasSpoken = true;
+        quietTicks = 0;
         Framing.append(unsent, frame.encode());
         flush();
     }
@@ -72,7 +75,7 @@ final class Line {
     /** Sends what may as well be lost, unless the other end does not even read what it got before. */
     void writeOrDrop(byte[] encoded) {
         if (!socket.writeQueueFull()) {
-            hasSpoken = true;
+            quietTicks = 0;
             if (unsent.length() == 0) {
                 context.runOnContext(turn -> flush());
             }
@@ -131,7 +134,7 @@ final class Line {
         silentTicks = 0;
     }
 
-    /** Nothing has come for more than a second, although every end says something at each tick. */
+    /** Nothing has come for more than a second, although every end says something within three ticks. */
     boolean isSilent() {
         return silentTicks > SILENT_TICKS;
     }
@@ -144,10 +147,10 @@ final class Line {
         silentTicks++;
         if (silentTicks > patience) {
             close();
-        } else if (!hasSpoken) {
+        } else if (quietTicks >= QUIET_TICKS) {
             writeOrDrop(LineFrame.ALIVE);
         }
-        hasSpoken = false;
+        quietTicks++;
     }
 
     void close() {
