@@ -53,8 +53,8 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         Path errors = directory.resolve(name + ".err");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
-        if (agent) {
-            builder.environment().put("MALLOC_ARENA_MAX", "1");
+        if (agent || args.get(0).equals("coordinator")) {
+            builder.environment().putAll(LauncherOptions.MALLOC);
         }
         try {
             Process process = ProcessReaper.start(builder);

@@ -1,6 +1,7 @@
 package io.slotkeeper.bench.cluster;
 
 import java.util.List;
+import java.util.Map;
 
 /** How the launcher script tunes the JVM of each server: what is measured must be what users run. */
 final class LauncherOptions {
@@ -23,7 +24,10 @@ final class LauncherOptions {
             "-XX:CICompilerCount=1",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
-            "-Xmn16m",
+            "-Xms40m",
+            "-XX:NewSize=4m",
+            "-XX:MaxNewSize=16m",
+            "-XX:NewRatio=8",
             "-Xmx768m");
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
@@ -33,6 +37,10 @@ final class LauncherOptions {
             "-XX:MetaspaceSize=96m",
             "-Xmn32m",
             "-Xmx1g");
+
+    /** The environment of agents and coordinators. */
+    static final Map<String, String> MALLOC = Map.of(
+            "GLIBC_TUNABLES", "glibc.malloc.arena_max=1:glibc.malloc.tcache_count=0:glibc.malloc.mmap_threshold=32000");
 
     /**
      * What runs a program with the precedence that the launcher takes for servers. Each has a session of its own here.
