@@ -45,7 +45,7 @@
     <!-- The same for all other tests. -->
     <unit.forks>1</unit.forks>
     <!-- Most tests end before the optimising compiler has earned what it costs; the modules that compute override it. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=128m -XX:+UseSerialGC</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 

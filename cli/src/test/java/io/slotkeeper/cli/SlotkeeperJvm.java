@@ -19,12 +19,17 @@ import java.util.stream.Stream;
  * archive of the classes, as after {@code slotkeeper rehearse}. The archive is written at the first use and halves every start.
  */
 public final class SlotkeeperJvm {
+    /** The property that names a build of an earlier release. */
+    public static final String RELEASED = "slotkeeper.released";
+
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
     /** Those of every command. The compiler's first tier only and hardly a warm-up, since many JVMs start at once on few cores. */
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
+            "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xshare:auto",
             "-Xlog:cds=off",
@@ -39,6 +44,13 @@ public final class SlotkeeperJvm {
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
             "--add-opens=java.management/sun.management=ALL-UNNAMED",
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
+
+    /**
+     * To share out 271 partitions takes a third of the start of a coordinator in a group. All members must have as many, so not beside an
+     * earlier release; the tests of {@code bus} and of the packages keep them too.
+     */
+    private static final List<String> FEW_PARTITIONS =
+            System.getProperty(RELEASED, "").isEmpty() ? List.of("-Dhazelcast.partition.count=7") : List.of();
 
     private static final long REHEARSAL_SECONDS = 120;
 
@@ -76,6 +88,7 @@ public final class SlotkeeperJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
+        command.addAll(FEW_PARTITIONS);
         command.addAll(options);
         return command;
     }

@@ -28,6 +28,15 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
     private static final String STORE = "PKCS12";
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String PASSWORD = "changeit";
+
+    /** A third of the processor time. The store's password is no secret. */
+    private static final List<String> QUICKLY = List.of(
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
+            "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.macIterationCount=1");
+
     private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     /** Writes them into a directory that exists, over those of an earlier call. */
@@ -96,6 +105,7 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
     private static void keytool(Path directory, String alias, String subject, String... more) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
+        words.addAll(QUICKLY);
         words.addAll(List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
         words.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "7"));
         words.addAll(List.of("-alias", alias, "-dname", subject));

@@ -54,6 +54,7 @@ final class Keytool implements AutoCloseable {
     Entry make(String alias, String subject, int days, String... more) throws IOException, GeneralSecurityException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
+        words.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         words.addAll(List.of("-storetype", TYPE, "-keystore", store.toString(), "-storepass:env", VARIABLE));
         words.addAll(List.of("-alias", alias, "-dname", subject, "-keyalg", "EC", "-groupname", "secp256r1"));
         // The clocks of hosts differ.

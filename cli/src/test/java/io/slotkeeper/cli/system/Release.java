@@ -18,12 +18,11 @@ import java.util.stream.Stream;
 record Release(Optional<Path> launcher) {
     static final Release THIS = new Release(Optional.empty());
 
-    private static final String PROPERTY = "slotkeeper.released";
-
     /** The one that {@code -Dslotkeeper.released=DIR} names, a built source tree or an unpacked archive; without it the test is skipped. */
     static Release earlier() {
-        String folder = System.getProperty(PROPERTY, "");
-        assumeTrue(!folder.isEmpty(), () -> "-D" + PROPERTY + "=DIR names no build of an earlier release");
+        String folder = System.getProperty(SlotkeeperJvm.RELEASED, "");
+        assumeTrue(
+                !folder.isEmpty(), () -> "-D" + SlotkeeperJvm.RELEASED + "=DIR names no build of an earlier release");
         Path launcher = Stream.of("bin/slotkeeper", "slotkeeper")
                 .map(name -> Path.of(folder).resolve(name))
                 .filter(Files::isExecutable)
