@@ -221,7 +221,7 @@ public final class FakeAgent {
         if (!node.up) {
             return ProcessState.GONE;
         }
-        if (node.hung && !node.starved) {
+        if (node.hung && !node.starvation.lasts()) {
             return node.stopped ? ProcessState.HUNG : ProcessState.SILENT;
         }
         return ProcessState.UP;

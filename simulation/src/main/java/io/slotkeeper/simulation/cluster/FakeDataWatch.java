@@ -69,7 +69,7 @@ final class FakeDataWatch {
                 (now - Math.max(0, agent.node().startedNanos)) / SECOND_NANOS,
                 down < 0 ? -1 : down / SECOND_NANOS,
                 Math.max(0, view.resumed().offset() - 1),
-                agent.node().lockedOut && down >= 0 ? "the primary refuses its password" : "");
+                agent.node().link.lockedOut && down >= 0 ? "the primary refuses its password" : "");
         boolean another = memory.told(report);
         cluster.bus().tell(agent, report);
         return another;

@@ -143,7 +143,7 @@ final class FakeGuard {
         } else if (effect instanceof LeaseEffect.Unfence) {
             node.fenced = node.fenced && (!node.up || node.hung);
         } else if (effect instanceof LeaseEffect.Examine examine) {
-            long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.waitedNanos(cluster.nanos());
+            long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.starvation.waitedNanos(cluster.nanos());
             step(new LeaseEvent.Examined(examine.runId(), waited));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             killed = Optional.of(kill);

@@ -68,7 +68,8 @@ final class FakeSlotCopy {
         FakeNode target = redis.node(order.target().id());
         if (order.alone()) {
             node.own(node.slots.minus(order.slots()));
-        } else if (!redis.outranks(target, node) || !redis.giveSlots(node, target, order.slots())) {
+        } else if (!redis.commands().outranks(target, node)
+                || !redis.commands().giveSlots(node, target, order.slots())) {
             return Result.FAILED;
         }
         if (awaited.isEmpty() || awaited.equals(order.slots())) {

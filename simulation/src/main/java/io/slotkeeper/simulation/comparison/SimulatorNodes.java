@@ -115,7 +115,7 @@ final class SimulatorNodes implements Nodes {
                 node.role() == NodeRole.PRIMARY
                         ? new ServerState.Replicas(nodes.linkedTo(number), nodes.waitingFor(number))
                         : new ServerState.Replicas(0, 0),
-                new ServerState.Link(node.isLinked(), node.isSynced(), node.isCopying()),
+                new ServerState.Link(node.link.up, node.isSynced(), node.link.copying),
                 new ServerState.History(node.runId(), node.replicationId(), node.formerReplicationId(), node.offset()),
                 nodes.keys(number),
                 epoch,

@@ -19,7 +19,7 @@ public final class FakeDisk {
 
     /** A dump of what the node holds; it names the history if others have it too. */
     public void save(FakeNode node) {
-        boolean named = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.mayGoOn;
+        boolean named = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.link.mayGoOn;
         dump = new DataFile(
                 node.data, node.keys, named ? node.replicationId : "", named ? node.offset : 0, node.lineage);
     }

@@ -40,12 +40,7 @@ public final class FakeNode {
     /** It hangs because it was stopped, so that its agent can tell. */
     public boolean stopped;
 
-    /** It hangs because it gets no processor. */
-    public boolean starved;
-
-    private long starvedSinceNanos;
-    private long starvedUntilNanos;
-    private long waitedNanos;
+    public final Starvation starvation = new Starvation();
 
     public long startedNanos = Long.MIN_VALUE / 2;
     int starts = 1;
@@ -112,43 +107,21 @@ public final class FakeNode {
     public Write held;
 
     final SocketBuffers unread = new SocketBuffers();
-    /** Something of the replication stream is on its way to it. */
-    boolean streaming;
 
     public final FakeDisk disk = new FakeDisk();
 
-    public boolean linkUp;
-    /** The process of the primary that it is linked to, how often that had dropped its replicas, and the number of the link. */
-    public String linkedTo = "";
+    public final FakeLink link = new FakeLink();
 
-    int linkedAs;
-    /** Since when the link has been down, as far as somebody has asked since. */
-    private long linkLostNanos = Long.MIN_VALUE;
-
-    int links;
-    long connectedNanos;
-    /** Replica: after a takeover it is slower than the demoted primary, and than the other replicas. */
-    public boolean connectsLate;
     /** How often it has dropped its replicas, because its history changed. */
     int drops;
-    /** Replica: its primary holds back the copy that it needs. */
-    boolean waiting;
-    /** Replica: it is receiving a full copy. */
-    boolean copying;
 
     /** Primary: its full copies begin and do not end. */
     boolean copiesStall;
     /** Since when its child process is stuck in a copy. */
     OptionalLong stuckSinceNanos = OptionalLong.empty();
-    /** Replica: it can ask to go on where it stopped. */
-    public boolean mayGoOn;
-    /** Its primary does not let it in. */
-    public boolean lockedOut;
     /** Its process began as a primary and has copied no other data since. */
     boolean holdsWhatItRead = true;
 
-    public boolean synced;
-    boolean frozen;
     /** It cannot write its files, and so takes no writes. */
     public boolean diskFull;
     /** It has reached its maxmemory, and evicts keys for those that come. */
@@ -157,8 +130,6 @@ public final class FakeNode {
     public boolean fenced;
     /** Replicas that every write needs. */
     public int required;
-    /** Replica: when its primary last heard it. */
-    long heardNanos = Long.MIN_VALUE / 2;
 
     public long pausedUntilNanos = Long.MIN_VALUE;
     public boolean syncHeld = true;
@@ -210,7 +181,7 @@ public final class FakeNode {
         primary = Optional.empty();
         primarySlots = null;
         passesForPrimary = false;
-        loseLink();
+        link.lose();
         keys = 0;
         data = null;
         lineage = Lineage.NONE;
@@ -225,26 +196,13 @@ public final class FakeNode {
 
     /** It gets no processor from now on, until then. */
     public void starve(long nanos, long untilNanos) {
-        starvedUntilNanos = untilNanos;
         hung = true;
-        starved = true;
-        starvedSinceNanos = nanos;
-    }
-
-    /** It gets one again. */
-    public void feed(long nanos) {
-        waitedNanos = waitedNanos(nanos);
-        starved = false;
+        starvation.begin(nanos, untilNanos);
     }
 
     /** Whether it answers a question within a time. */
     public boolean answersWithin(long nanos, long patienceNanos) {
-        return up && (!hung || (starved && starvedUntilNanos - nanos <= patienceNanos));
-    }
-
-    /** For how long it has waited for a processor. */
-    public long waitedNanos(long nanos) {
-        return waitedNanos + (starved ? nanos - starvedSinceNanos : 0);
+        return up && (!hung || starvation.endsWithin(nanos, patienceNanos));
     }
 
     public NodeId id() {
@@ -308,19 +266,9 @@ public final class FakeNode {
         return formerReplicationId;
     }
 
-    /** Replica: it receives what its primary writes. */
-    public boolean isLinked() {
-        return linkUp;
-    }
-
     /** Replica: it has finished its first sync, and none is running. */
     public boolean isSynced() {
-        return role == NodeRole.REPLICA && synced && !copying;
-    }
-
-    /** Replica: it is receiving a full copy, and holds what it held before. */
-    public boolean isCopying() {
-        return copying;
+        return role == NodeRole.REPLICA && link.synced && !link.copying;
     }
 
     /** From now on its full copies do not end, or do again. */
@@ -353,11 +301,6 @@ public final class FakeNode {
         return primary;
     }
 
-    /** Stops receiving the replication stream, or goes on with it. */
-    public void freeze(boolean freeze) {
-        frozen = freeze;
-    }
-
     /** From now on it takes itself for the owner of these slots. */
     public void own(SlotSet owned) {
         slots = owned;
@@ -378,7 +321,7 @@ public final class FakeNode {
         replicationId = "history-" + port + "-emptied-" + emptied;
         formerReplicationId = "";
         backlogFrom = FakeReplication.NO_BACKLOG;
-        loseLink();
+        link.lose();
     }
 
     /** Its process has read a file. */
@@ -404,37 +347,15 @@ public final class FakeNode {
                 : Resumed.UNKNOWN;
     }
 
-    /** Its connection to its primary is gone. */
-    public void disconnect() {
-        linkUp = false;
-        waiting = false;
-        copying = false;
-    }
-
     /** For how long the link to its primary has been down; -1 while it is up. */
     public long linkDownNanos(long nanos) {
-        if (linkUp || role == NodeRole.PRIMARY) {
-            linkLostNanos = Long.MIN_VALUE;
-            return -1;
-        }
-        linkLostNanos = linkLostNanos == Long.MIN_VALUE ? nanos : linkLostNanos;
-        return nanos - linkLostNanos;
+        return link.downNanos(role == NodeRole.REPLICA, nanos);
     }
 
     /** It has what its primary had when they connected, and receives what follows. */
     void linked() {
-        disconnect();
-        linkUp = true;
+        link.established();
         holdsWhatItRead = false;
-        synced = true;
-        mayGoOn = true;
-    }
-
-    /** It has nothing to go on with. */
-    void loseLink() {
-        disconnect();
-        synced = false;
-        mayGoOn = false;
     }
 
     public boolean follows(FakeNode other) {
@@ -442,15 +363,15 @@ public final class FakeNode {
     }
 
     public void follow(NodeId other) {
-        disconnect();
+        link.disconnect();
         if (!primary.equals(Optional.of(other))) {
             primarySlots = null;
             upperPrimary = Optional.empty();
         }
         if (role == NodeRole.PRIMARY) {
             // It asks for what comes after its own history.
-            mayGoOn = true;
-            synced = false;
+            link.mayGoOn = true;
+            link.synced = false;
         }
         role = NodeRole.REPLICA;
         passesForPrimary = false;

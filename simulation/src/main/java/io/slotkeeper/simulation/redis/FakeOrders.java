@@ -23,7 +23,9 @@ public final class FakeOrders {
             case SURVEY ->
                 node.known.stream().allMatch(((Order.Survey) order).members()::contains) ? Result.DONE : Result.FAILED;
             case RELEASE -> release((Order.Release) order, node);
-            case MEET -> done(() -> ((Order.Meet) order).peers().forEach(peer -> redis.meet(node, peer.id())));
+            case MEET ->
+                done(() -> ((Order.Meet) order).peers().forEach(peer -> redis.commands()
+                        .meet(node, peer.id())));
             case ASSIGN_SLOTS -> assign((SlotOrder.AssignSlots) order, node, redis);
             case YIELD -> giveUp(node, redis);
             case FOLLOW -> follow((Order.Follow) order, node, redis);
@@ -34,7 +36,9 @@ public final class FakeOrders {
             case UNFENCE -> done(() -> node.fenced = false);
             case TAKE_SLOTS -> take((SlotOrder.TakeSlots) order, node, redis);
             case BUMP_EPOCH ->
-                redis.bumpEpochQuietly(node) > ((Order.BumpEpoch) order).above() ? Result.DONE : Result.FAILED;
+                redis.commands().bumpEpochQuietly(node) > ((Order.BumpEpoch) order).above()
+                        ? Result.DONE
+                        : Result.FAILED;
             case REQUIRE_REPLICAS -> done(() -> node.required = ((Order.RequireReplicas) order).replicas());
             case ALLOW_SYNC ->
                 done(() -> {
@@ -50,8 +54,8 @@ public final class FakeOrders {
                 if (target.refuses(move.slots(), time.nanos())) {
                     yield Result.FAILED;
                 }
-                redis.bumpEpoch(target);
-                yield redis.giveSlots(node, target, move.slots()) ? Result.DONE : Result.FAILED;
+                redis.commands().bumpEpoch(target);
+                yield redis.commands().giveSlots(node, target, move.slots()) ? Result.DONE : Result.FAILED;
             }
             case SETTLE_SLOTS -> done(() -> settle((SlotOrder.SettleSlots) order, node, time));
             case COUNT_KEYS -> Result.DONE;
@@ -74,14 +78,14 @@ public final class FakeOrders {
         node.known.stream()
                 .filter(other -> !order.members().contains(other))
                 .toList()
-                .forEach(other -> redis.forget(node, other));
+                .forEach(other -> redis.commands().forget(node, other));
     }
 
     private static Result take(SlotOrder.TakeSlots order, FakeNode node, FakeRedisCluster redis) {
         if (node.role != NodeRole.PRIMARY) {
             return Result.FAILED;
         }
-        redis.takeSlots(node, order.slots());
+        redis.commands().takeSlots(node, order.slots());
         return Result.DONE;
     }
 
@@ -135,7 +139,7 @@ public final class FakeOrders {
 
     private static void mark(FakeNode primary, SlotMark mark, FakeRedisCluster redis) {
         if (mark.kind() == SlotMark.Kind.IMPORTING) {
-            redis.bumpEpoch(primary);
+            redis.commands().bumpEpoch(primary);
         }
         if (mark.kind() == SlotMark.Kind.NODE) {
             boolean own = mark.node().equals(primary.id);
@@ -166,8 +170,9 @@ public final class FakeOrders {
     }
 
     private static Result follow(Order.Follow order, FakeNode node, FakeRedisCluster redis) {
-        boolean follows =
-                node.passesForPrimary ? redis.followAgain(node, order.primary()) : redis.follow(node, order.primary());
+        boolean follows = node.passesForPrimary
+                ? redis.commands().followAgain(node, order.primary())
+                : redis.commands().follow(node, order.primary());
         return follows ? Result.DONE : Result.FAILED;
     }
 
@@ -194,7 +199,7 @@ public final class FakeOrders {
             node.primarySlots = brought.union(takeover.added());
         }
         node.elected = true;
-        redis.takeOver(node, order.formers());
+        redis.commands().takeOver(node, order.formers());
         order.marks().forEach(mark -> mark(node, mark, redis));
         return order.slots().isEmpty() || node.slots.intersects(order.slots()) ? Result.DONE : Result.FAILED;
     }
@@ -234,7 +239,7 @@ public final class FakeOrders {
     /** An offset counts only while the link is up: one of an earlier link may belong to another history. */
     private static boolean hasReceived(FakeNode node, Order.Promote order) {
         return order.minOffset() <= 0
-                || (node.linkUp && node.replicationId.equals(order.history()) && node.offset >= order.minOffset());
+                || (node.link.up && node.replicationId.equals(order.history()) && node.offset >= order.minOffset());
     }
 
     private static Result resume(Order.ResumeWrites order, FakeNode node) {

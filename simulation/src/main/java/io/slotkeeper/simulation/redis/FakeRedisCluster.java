@@ -1,7 +1,6 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.slot.SlotSet;
@@ -40,12 +39,12 @@ public final class FakeRedisCluster {
     private final FakeNodeTables tables;
     private final FakeGossip gossip;
     private final NodeViews views;
+    private final FakeClusterCommands commands;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean fencesLeak;
     private boolean startsMayLose;
     private Release release = Release.REDIS_7_0;
-    private boolean forgetsFormer = true;
 
     /** Hears of what the history of a shard is made of. */
     public interface Listener {
@@ -74,6 +73,7 @@ public final class FakeRedisCluster {
         this.replication = new FakeReplication(time, connected, nodes, all);
         this.tables = new FakeNodeTables(time, all);
         this.gossip = new FakeGossip(time, connected, nodes, all, replication, tables);
+        this.commands = new FakeClusterCommands(connected, nodes, replication, tables, gossip);
         this.views = new NodeViews(connected, all);
     }
 
@@ -85,6 +85,7 @@ public final class FakeRedisCluster {
 
     public void listen(Listener other) {
         listener = other;
+        commands.listen(other);
         gossip.listen(other);
         replication.listen(other);
     }
@@ -92,11 +93,6 @@ public final class FakeRedisCluster {
     /** Whether nobody can be asked to save what a node lacks that starts from now on. */
     public void startsMayLose(boolean may) {
         startsMayLose = may;
-    }
-
-    /** A mistake: a node that takes over goes on listening to a primary that may have the newer claim. */
-    public void rememberFormer() {
-        forgetsFormer = false;
     }
 
     /** A mistake: nodes that start feed their replicas at once. */
@@ -120,11 +116,17 @@ public final class FakeRedisCluster {
         replication.release(other);
         tables.release(other);
         gossip.release(other);
+        commands.release(other);
     }
 
     /** From now on replicas receive what is written so much later. */
     public void lag(long micros) {
         replication.lag(micros);
+    }
+
+    /** What agents and people tell the nodes. */
+    public FakeClusterCommands commands() {
+        return commands;
     }
 
     public Collection<FakeNode> nodes() {
@@ -151,7 +153,7 @@ public final class FakeRedisCluster {
     private int inTime(FakeNode primary) {
         int count = 0;
         for (FakeNode n : all) {
-            if (n.up && FakeReplication.isLinked(n, primary) && time.nanos() - n.heardNanos <= IN_TIME_NANOS) {
+            if (n.up && FakeReplication.isLinked(n, primary) && time.nanos() - n.link.heardNanos <= IN_TIME_NANOS) {
                 count++;
             }
         }
@@ -218,8 +220,8 @@ public final class FakeRedisCluster {
     public void crash(FakeNode node) {
         node.held = node.up ? node.data : node.held;
         node.up = false;
-        node.starved = false;
-        node.disconnect();
+        node.starvation.forget();
+        node.link.disconnect();
         node.unread.clear();
         replication.replicate();
     }
@@ -279,147 +281,7 @@ public final class FakeRedisCluster {
 
     public void holdSync(FakeNode replica) {
         replica.primary.map(nodes::get).ifPresent(primary -> primary.syncHeld = true);
-        replica.loseLink();
-    }
-
-    /** {@code CLUSTER FORGET}. Returns whether the node does it. */
-    public boolean forget(FakeNode node, NodeId other) {
-        return tables.forget(node, other);
-    }
-
-    /** As if a minute had passed since anybody was forgotten. */
-    public void endBans() {
-        all.forEach(node -> node.bannedUntilNanos.clear());
-    }
-
-    void meet(FakeNode node, NodeId id) {
-        FakeNode other = nodes.get(id);
-        if (other != null && other.up) {
-            tables.meet(node, other);
-            gossip.soon();
-        }
-    }
-
-    /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
-    boolean follow(FakeNode node, NodeId other) {
-        FakeNode primary = nodes.get(other);
-        boolean refused = node.listedRole() == NodeRole.PRIMARY && (!node.slots.isEmpty() || node.keys > 0);
-        if (refused || !mayBeFollowed(node, other)) {
-            return false;
-        }
-        if (isOfOtherShard(node, primary)) {
-            replication.changeShard(node);
-        }
-        if (release != Release.VALKEY || !node.follows(primary)) {
-            gossip.follow(node, primary);
-        }
-        replication.replicate();
-        return true;
-    }
-
-    /** An agent has a replica that passes for a primary follow another node, with its keys. Returns whether it does. */
-    boolean followAgain(FakeNode node, NodeId other) {
-        boolean may = mayBeFollowed(node, other);
-        if (may) {
-            gossip.follow(node, nodes.get(other));
-            replication.replicate();
-        }
-        return may;
-    }
-
-    private boolean mayBeFollowed(FakeNode node, NodeId other) {
-        return node.known.contains(other)
-                && !node.id.equals(other)
-                && nodes.get(other).listedRole() == NodeRole.PRIMARY;
-    }
-
-    private boolean isOfOtherShard(FakeNode node, FakeNode primary) {
-        return node.role == NodeRole.REPLICA
-                && !slotsOfPrimary(node).isEmpty()
-                && !primary.slots.isEmpty()
-                && !slotsOfPrimary(node).intersects(primary.slots);
-    }
-
-    /**
-     * {@code CLUSTER FAILOVER TAKEOVER}, with {@code CLUSTER FORGET} of former primaries whose claims it has not heard of, and then of the one
-     * before it, if the takeover has kept an epoch that is no higher than its.
-     */
-    public void takeOver(FakeNode replica, List<FormerPrimary> formers) {
-        NodeId before = replica.primary.orElseThrow();
-        List<FormerPrimary> unheard =
-                formers.stream().filter(other -> isUnheard(replica, other)).toList();
-        takeOver(replica);
-        if (forgetsFormer) {
-            unheard.forEach(other -> forget(replica, other.node()));
-            if (replica.heardEpoch(before) >= replica.configEpoch) {
-                forget(replica, before);
-            }
-        }
-    }
-
-    private boolean isUnheard(FakeNode replica, FormerPrimary former) {
-        return !replica.primary.equals(Optional.of(former.node()))
-                || replica.heardEpoch(former.node()) < former.configEpoch();
-    }
-
-    /** {@code CLUSTER FAILOVER TAKEOVER}. It counts on from the epochs that it has heard of. */
-    public void takeOver(FakeNode replica) {
-        FakeNode former = nodes.get(replica.primary.orElseThrow());
-        replica.own(slotsOfPrimary(replica));
-        replica.heardSlots.replaceAll((owner, slots) -> slots.minus(replica.slots));
-        replica.role = NodeRole.PRIMARY;
-        replica.primary = Optional.empty();
-        bumpEpoch(replica);
-        replication.promote(replica);
-        listener.tookOver(replica, former);
-        gossip.soon();
-    }
-
-    /** {@code CLUSTER SETSLOT … NODE} and {@code CLUSTER BUMPEPOCH}. */
-    void takeSlots(FakeNode node, SlotSet slots) {
-        node.own(node.slots.union(slots));
-        bumpEpoch(node);
-        gossip.soon();
-    }
-
-    /** The target has a config epoch above the source's, as far as it can; else the two introduce themselves. */
-    public boolean outranks(FakeNode target, FakeNode source) {
-        boolean above = bumpEpoch(target) > source.configEpoch;
-        if (!above) {
-            gossip.soon();
-        }
-        return above;
-    }
-
-    /** An agent, or the source itself, makes another node the owner of slots. Returns whether that one can be reached. */
-    public boolean giveSlots(FakeNode from, FakeNode to, SlotSet slots) {
-        boolean reached = to.up && !to.hung && to.role == NodeRole.PRIMARY && connected.test(from, to);
-        if (reached) {
-            to.own(to.slots.union(slots));
-            from.own(from.slots.minus(slots));
-            gossip.soon();
-        }
-        return reached;
-    }
-
-    /**
-     * Somebody does {@code CLUSTER SETSLOT … NODE} at both, and everybody hears of it: what nobody has heard of is lost with its
-     * new owner.
-     */
-    public void moveSlots(FakeNode from, FakeNode to, SlotSet slots) {
-        from.own(from.slots.minus(slots));
-        takeSlots(to, slots);
-        gossip.spread();
-    }
-
-    /** {@code CLUSTER BUMPEPOCH}. Returns the node's epoch. */
-    long bumpEpochQuietly(FakeNode node) {
-        return gossip.bumpEpochQuietly(node);
-    }
-
-    /** The node takes the next epoch and tells everybody, as with slots that it takes. Returns the epoch. */
-    public long bumpEpoch(FakeNode node) {
-        return gossip.bumpEpoch(node);
+        replica.link.lose();
     }
 
     public void gossipSoon() {

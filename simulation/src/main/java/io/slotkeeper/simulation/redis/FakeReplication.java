@@ -71,7 +71,7 @@ final class FakeReplication {
     void load(FakeNode node) {
         DataFile file = node.disk.read(node);
         node.load(file);
-        node.loseLink();
+        node.link.lose();
         node.stuckSinceNanos = OptionalLong.empty();
         node.holdsWhatItRead = node.role == NodeRole.PRIMARY;
         beginHistory(node, "");
@@ -82,7 +82,7 @@ final class FakeReplication {
         }
         if (node.role == NodeRole.REPLICA) {
             node.offset = file.offset();
-            node.mayGoOn = true;
+            node.link.mayGoOn = true;
             node.replicationId = file.replicationId();
         } else if (release.isAtLeast(Release.REDIS_7_0)) {
             node.offset = file.offset();
@@ -102,14 +102,14 @@ final class FakeReplication {
     /** A replica is a primary from now on. */
     void promote(FakeNode node) {
         beginHistory(node, node.replicationId);
-        node.loseLink();
+        node.link.lose();
         node.drops++;
     }
 
     /** A primary is about to become a replica. On Redis 6.2 it drops its own, which those notice that have not left yet. */
     void demote(FakeNode primary) {
         all.stream()
-                .filter(replica -> replica.connectsLate && replica.waiting && isConnected(replica, primary))
+                .filter(replica -> replica.link.connectsLate && replica.link.waiting && isConnected(replica, primary))
                 .forEach(this::giveUpBacklog);
     }
 
@@ -118,7 +118,7 @@ final class FakeReplication {
         if (release == Release.REDIS_8) {
             replica.load(DataFile.NOTHING);
         } else if (release == Release.VALKEY) {
-            replica.mayGoOn = false;
+            replica.link.mayGoOn = false;
             replica.offset = 0;
         }
     }
@@ -138,7 +138,7 @@ final class FakeReplication {
                 boolean sends = !gone && !primary.hung && connected.test(replica, primary);
                 if (!replica.hung && (gone || sends)) {
                     replicate(replica, primary);
-                } else if (sends && isConnected(replica, primary) && (replica.linkUp || hasCopied(replica, primary))) {
+                } else if (sends && isConnected(replica, primary) && (replica.link.up || hasCopied(replica, primary))) {
                     send(replica, primary);
                 }
             }
@@ -149,21 +149,21 @@ final class FakeReplication {
     void readBuffered(FakeNode replica) {
         replica.unread
                 .stream
-                .filter(stream -> replica.linkUp && stream.link() == replica.links)
+                .filter(stream -> replica.link.up && stream.link() == replica.link.number)
                 .ifPresent(stream -> apply(replica, stream));
         replica.unread.stream = Optional.empty();
     }
 
     private void dropLink(FakeNode replica) {
-        if (replica.waiting) {
+        if (replica.link.waiting) {
             giveUpBacklog(replica);
         }
-        replica.disconnect();
+        replica.link.disconnect();
     }
 
     private void giveUpBacklog(FakeNode replica) {
         if (release == Release.REDIS_6_2) {
-            replica.mayGoOn = false;
+            replica.link.mayGoOn = false;
             replica.backlogFrom = NO_BACKLOG;
             replica.drops++;
         }
@@ -176,13 +176,13 @@ final class FakeReplication {
         }
         if (!isConnected(replica, primary)) {
             dropLink(replica);
-            if (replica.lockedOut || (primary.role == NodeRole.REPLICA && !primary.linkUp)) {
+            if (replica.link.lockedOut || (primary.role == NodeRole.REPLICA && !primary.link.up)) {
                 return;
             }
             connect(replica, primary);
         }
-        if (replica.linkUp || hasCopied(replica, primary)) {
-            replica.heardNanos = time.nanos();
+        if (replica.link.up || hasCopied(replica, primary)) {
+            replica.link.heardNanos = time.nanos();
             send(replica, primary);
         }
     }
@@ -190,36 +190,36 @@ final class FakeReplication {
     private void send(FakeNode replica, FakeNode primary) {
         boolean hasAll =
                 replica.data == primary.data && replica.keys == primary.keys && replica.offset == primary.offset;
-        if (replica.frozen || hasAll) {
+        if (replica.link.frozen || hasAll) {
             return;
         }
         if (lagMicros == 0) {
-            receive(replica, new Stream(primary, replica.links));
-        } else if (!replica.streaming) {
-            replica.streaming = true;
-            Stream stream = new Stream(primary, replica.links);
+            receive(replica, new Stream(primary, replica.link.number));
+        } else if (!replica.link.streaming) {
+            replica.link.streaming = true;
+            Stream stream = new Stream(primary, replica.link.number);
             time.after(lagMicros, () -> arrive(replica, primary, stream));
         }
     }
 
     /** Whether the replica receives what the primary writes: over a link between these very processes. */
     static boolean isLinked(FakeNode replica, FakeNode primary) {
-        return replica.linkUp && isConnected(replica, primary);
+        return replica.link.up && isConnected(replica, primary);
     }
 
     static boolean isConnected(FakeNode replica, FakeNode primary) {
-        return (replica.linkUp || replica.waiting || replica.copying)
+        return (replica.link.up || replica.link.waiting || replica.link.copying)
                 && replica.follows(primary)
-                && replica.linkedTo.equals(primary.runId)
-                && replica.linkedAs == primary.drops;
+                && replica.link.to.equals(primary.runId)
+                && replica.link.drops == primary.drops;
     }
 
     private void connect(FakeNode replica, FakeNode primary) {
-        replica.linkedTo = primary.runId;
-        replica.linkedAs = primary.drops;
-        replica.links++;
-        replica.connectedNanos = time.nanos();
-        replica.streaming = false;
+        replica.link.to = primary.runId;
+        replica.link.drops = primary.drops;
+        replica.link.number++;
+        replica.link.connectedNanos = time.nanos();
+        replica.link.streaming = false;
         if (primary.backlogFrom == NO_BACKLOG) {
             beginHistory(primary, "");
             primary.backlogFrom = primary.offset;
@@ -228,26 +228,26 @@ final class FakeReplication {
             goOn(replica, primary);
             replica.linked();
         } else {
-            replica.waiting = true;
+            replica.link.waiting = true;
         }
     }
 
     /** A replica that waits for a full copy gets it now, or begins to, unless copies are held back. */
     private boolean hasCopied(FakeNode replica, FakeNode primary) {
         if (primary.copiesStall && primary.data != null) {
-            boolean late = replica.connectsLate && replica.connectedNanos == time.nanos();
-            if (replica.waiting && !late && !primary.holdsCopiesBack() && !isStuck(primary)) {
+            boolean late = replica.link.connectsLate && replica.link.connectedNanos == time.nanos();
+            if (replica.link.waiting && !late && !primary.holdsCopiesBack() && !isStuck(primary)) {
                 // What it had to go on with is given up; what it holds stays until the copy is there.
-                replica.waiting = false;
-                replica.copying = true;
+                replica.link.waiting = false;
+                replica.link.copying = true;
                 replica.holdsWhatItRead = false;
                 primary.stuckSinceNanos = OptionalLong.of(time.nanos());
-                replica.mayGoOn = false;
+                replica.link.mayGoOn = false;
                 giveUpBacklog(replica);
             }
             return false;
         }
-        if (replica.waiting && primary.holdsCopiesBack()) {
+        if (replica.link.waiting && primary.holdsCopiesBack()) {
             return false;
         }
         copy(replica, primary);
@@ -260,13 +260,17 @@ final class FakeReplication {
     boolean isStuck(FakeNode primary) {
         return primary.stuckSinceNanos.orElse(Long.MAX_VALUE) < time.nanos()
                 && (release != Release.VALKEY
-                        || all.stream().anyMatch(other -> other.up && other.copying && isConnected(other, primary)));
+                        || all.stream()
+                                .anyMatch(other -> other.up && other.link.copying && isConnected(other, primary)));
     }
 
     private static boolean mayGoOn(FakeNode replica, FakeNode primary) {
         boolean same = replica.replicationId.equals(primary.replicationId)
                 || (replica.replicationId.equals(primary.formerReplicationId) && replica.offset <= primary.formerEnd);
-        return replica.mayGoOn && same && replica.offset >= primary.backlogFrom && replica.offset <= primary.offset;
+        return replica.link.mayGoOn
+                && same
+                && replica.offset >= primary.backlogFrom
+                && replica.offset <= primary.offset;
     }
 
     private static void goOn(FakeNode replica, FakeNode primary) {
@@ -304,14 +308,14 @@ final class FakeReplication {
 
     /** What a primary has not sent when it dies, or is cut off, is gone. */
     private void arrive(FakeNode replica, FakeNode primary, Stream stream) {
-        if (replica.links != stream.link()) {
+        if (replica.link.number != stream.link()) {
             return;
         }
-        replica.streaming = false;
+        replica.link.streaming = false;
         boolean follows = replica.up
                 && replica.role == NodeRole.REPLICA
                 && replica.primary.equals(Optional.of(primary.id))
-                && !replica.frozen;
+                && !replica.link.frozen;
         boolean sends = primary.up && primary.runId.equals(stream.runId()) && connected.test(replica, primary);
         if (follows && sends && isLinked(replica, primary)) {
             receive(replica, stream);

@@ -35,7 +35,7 @@ final class NodeViews {
                 node.listedPrimary(),
                 node.replicationId,
                 node.offset,
-                node.linkUp || (linksLookUp && node.lockedOut),
+                node.link.up || (linksLookUp && node.link.lockedOut),
                 node.isSynced(),
                 node.keys,
                 claimedEpoch(node),

@@ -113,33 +113,33 @@ public final class SimulatedNodes {
     }
 
     public void start(int node, boolean empty) {
-        nodes.get(node).lockedOut = false;
+        nodes.get(node).link.lockedOut = false;
         nodes.get(node).stallCopies(false);
         redis.start(nodes.get(node), empty);
     }
 
     /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
     public boolean replicate(int node, int primary) {
-        return redis.follow(nodes.get(node), nodes.get(primary).id);
+        return redis.commands().follow(nodes.get(node), nodes.get(primary).id);
     }
 
     /** {@code CLUSTER FAILOVER TAKEOVER}. Returns whether the node does it. */
     public boolean takeOver(int node) {
         boolean replica = nodes.get(node).listedRole() == NodeRole.REPLICA;
         if (replica) {
-            redis.takeOver(nodes.get(node));
+            redis.commands().takeOver(nodes.get(node));
         }
         return replica;
     }
 
     /** {@code CLUSTER FORGET}. Returns whether the node does it. */
     public boolean forget(int node, int other) {
-        return redis.forget(nodes.get(node), nodes.get(other).id);
+        return redis.commands().forget(nodes.get(node), nodes.get(other).id);
     }
 
     /** {@code CLUSTER MEET}. */
     public void meet(int node, int other) {
-        redis.meet(nodes.get(node), nodes.get(other).id);
+        redis.commands().meet(nodes.get(node), nodes.get(other).id);
     }
 
     /** SIGSTOP or SIGCONT. */
@@ -161,8 +161,8 @@ public final class SimulatedNodes {
         if (!stalled) {
             // Those that have begun are given up.
             nodes.stream()
-                    .filter(other -> other.copying && other.follows(nodes.get(node)))
-                    .forEach(FakeNode::disconnect);
+                    .filter(other -> other.link.copying && other.follows(nodes.get(node)))
+                    .forEach(each -> each.link.disconnect());
         }
         nodes.get(node).syncHeld = held;
         nodes.get(node).stallCopies(stalled);
@@ -170,16 +170,16 @@ public final class SimulatedNodes {
 
     /** Whether the primary refuses the replica's password. */
     public void lockOut(int node, boolean out) {
-        if (nodes.get(node).linkUp) {
-            nodes.get(node).disconnect();
+        if (nodes.get(node).link.up) {
+            nodes.get(node).link.disconnect();
         }
-        nodes.get(node).lockedOut = out;
+        nodes.get(node).link.lockedOut = out;
     }
 
     /** Whether a replica hears its primary before that one's successor, and whether it connects after the other replicas. */
     public void race(int node, boolean hearsPrimaryFirst, boolean connectsLate) {
         nodes.get(node).hearsPrimaryFirst = hearsPrimaryFirst;
-        nodes.get(node).connectsLate = connectsLate;
+        nodes.get(node).link.connectsLate = connectsLate;
     }
 
     /** How many replicas a primary has a link to. */
@@ -189,7 +189,7 @@ public final class SimulatedNodes {
 
     /** How many replicas wait for a full copy from a primary, or receive it. */
     public long waitingFor(int primary) {
-        return count(node -> !node.linkUp && FakeReplication.isConnected(node, nodes.get(primary)));
+        return count(node -> !node.link.up && FakeReplication.isConnected(node, nodes.get(primary)));
     }
 
     private long count(Predicate<FakeNode> replicas) {

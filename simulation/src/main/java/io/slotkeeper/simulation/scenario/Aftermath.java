@@ -177,11 +177,11 @@ final class Aftermath {
     /** People correct the password of a replica when the status names it, and not before. */
     private boolean hasMendedLinks(String status) {
         List<FakeAgent> lockedOut = cluster.agents().stream()
-                .filter(agent -> agent.node().lockedOut && agent.node().role == NodeRole.REPLICA)
+                .filter(agent -> agent.node().link.lockedOut && agent.node().role == NodeRole.REPLICA)
                 .toList();
         lockedOut.stream()
                 .filter(agent -> status.contains("(" + agent.name() + ") has received nothing"))
-                .forEach(agent -> agent.node().lockedOut = false);
+                .forEach(agent -> agent.node().link.lockedOut = false);
         return lockedOut.isEmpty();
     }
 
@@ -189,7 +189,8 @@ final class Aftermath {
     private boolean isOfUse(Shard shard, Node member) {
         FakeNode node = cluster.redis().node(member.id());
         NodeId primary = shard.primary().id();
-        boolean replica = node.role == NodeRole.REPLICA && node.synced && node.data != null && !node.lockedOut;
+        boolean replica =
+                node.role == NodeRole.REPLICA && node.link.synced && node.data != null && !node.link.lockedOut;
         return node.up && (node.id.equals(primary) || (replica && node.primary.equals(Optional.of(primary))));
     }
 
@@ -254,7 +255,7 @@ final class Aftermath {
     }
 
     private void heal() {
-        cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis()::endBans);
+        cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis().commands()::endBans);
         boolean ready = await(
                 () -> {
                     // An order that was late may have ended one of them only now.

@@ -58,7 +58,9 @@ final class DataFaults {
             return "";
         }
         storm.later(
-                fault.lastsMillis(), "the node of " + agent.name() + " can log in again", () -> node.lockedOut = false);
+                fault.lastsMillis(),
+                "the node of " + agent.name() + " can log in again",
+                () -> node.link.lockedOut = false);
         return "the node of " + agent.name() + " cannot log in to its primary";
     }
 
@@ -72,8 +74,8 @@ final class DataFaults {
 
     private static boolean locksOut(FakeNode node) {
         if (node.role == NodeRole.REPLICA) {
-            node.lockedOut = true;
-            node.disconnect();
+            node.link.lockedOut = true;
+            node.link.disconnect();
         }
         return node.role == NodeRole.REPLICA;
     }

@@ -73,7 +73,7 @@ final class NodeFaults {
                 && shard.nodes().allMatch(n -> storm.cluster().redis().node(n.id()).up)
                 && shard.replicas().stream()
                         .map(n -> storm.cluster().redis().node(n.id()))
-                        .anyMatch(n -> n.linkUp && n.synced && n.keys > 0);
+                        .anyMatch(n -> n.link.up && n.link.synced && n.keys > 0);
     }
 
     /** Its data files are replaced by the copy that somebody has kept. */
@@ -127,9 +127,8 @@ final class NodeFaults {
     }
 
     static String freeze(Storm storm, FakeAgent agent, Fault fault) {
-        agent.node().freeze(true);
-        storm.later(fault.lastsMillis(), agent.name() + " receives again", () -> agent.node()
-                .freeze(false));
+        agent.node().link.frozen = true;
+        storm.later(fault.lastsMillis(), agent.name() + " receives again", () -> agent.node().link.frozen = false);
         return "the node of " + agent.name() + " receives no replication stream";
     }
 }

@@ -78,7 +78,7 @@ final class ReadyCluster {
             FakeOrders.configure(node);
             node.syncHeld = false;
             node.hearsPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
-            node.connectsLate = node.port % 2 == 0;
+            node.link.connectsLate = node.port % 2 == 0;
         }
         cluster.redis().release(setup.release());
         FakeRaft raft = (FakeRaft) cluster.consensus();
@@ -108,11 +108,11 @@ final class ReadyCluster {
                 node.primary = Optional.of(primary.id);
                 node.primarySlots = slots;
                 node.replicationId = primary.replicationId;
-                node.linkUp = true;
-                node.linkedTo = primary.runId;
-                node.mayGoOn = true;
+                node.link.up = true;
+                node.link.to = primary.runId;
+                node.link.mayGoOn = true;
             }
-            node.synced = true;
+            node.link.synced = true;
             node.backlogFrom = 0;
             node.keys = KEYS;
             node.data = data;

@@ -80,7 +80,7 @@ final class SlotFaults {
         if (busy || from == to || slots.isEmpty() || slots.equals(from.slots) || !storm.holdStillFor(0)) {
             return "";
         }
-        cluster.redis().moveSlots(from, to, slots);
+        cluster.redis().commands().moveSlots(from, to, slots);
         return "somebody moves slots " + slots + " by hand from " + cluster.nameOf(from) + " to " + cluster.nameOf(to);
     }
 

@@ -50,8 +50,8 @@ final class Starvation {
         if (!node.hung) {
             node.starve(cluster.nanos(), cluster.nanos() + millis * 1_000_000);
             cluster.time().after(millis * 1000, () -> {
-                if (node.starved) {
-                    node.feed(cluster.nanos());
+                if (node.starvation.lasts()) {
+                    node.starvation.end(cluster.nanos());
                     cluster.redis().resume(node);
                 }
             });

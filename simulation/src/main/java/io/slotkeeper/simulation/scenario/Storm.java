@@ -66,7 +66,7 @@ public final class Storm {
             cluster.redis().hideBrokenLinks();
         }
         if (flaws.contains(Flaw.EPOCHS_COLLIDE)) {
-            cluster.redis().rememberFormer();
+            cluster.redis().commands().rememberFormer();
         }
     }
 

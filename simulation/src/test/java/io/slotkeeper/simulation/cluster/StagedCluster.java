@@ -206,7 +206,7 @@ public final class StagedCluster extends FakeCluster {
     /** A node was down while slots of a shard came to another one, whose former owner has taken a higher config epoch since. */
     public void holdOnTo(FakeAgent viewer, SlotSet slots, String former, String present) {
         FakeNode owner = primaryOf(former).node();
-        redis().bumpEpoch(owner);
+        redis().commands().bumpEpoch(owner);
         viewer.node().formerOwner = Optional.of(
                 new FakeNode.FormerOwner(slots, owner, primaryOf(present).node()));
     }
@@ -280,7 +280,7 @@ public final class StagedCluster extends FakeCluster {
 
     /** A replica becomes primary by the nodes' own failover. */
     public void failOverNatively(FakeAgent replica) {
-        redis().takeOver(replica.node());
+        redis().commands().takeOver(replica.node());
     }
 
     public Optional<MaintenanceResult> maintenanceAnswer(long requestId) {

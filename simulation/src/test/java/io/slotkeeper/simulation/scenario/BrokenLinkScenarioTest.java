@@ -24,7 +24,7 @@ class BrokenLinkScenarioTest {
         breakLink(cutOff);
         assertThat(status()).contains("s1", cutOff.name(), "has received nothing");
 
-        cutOff.node().lockedOut = false;
+        cutOff.node().link.lockedOut = false;
         assertThat(cluster.runUntil(() -> !status().contains("has received nothing"), 5000))
                 .isTrue();
     }
@@ -92,8 +92,8 @@ class BrokenLinkScenarioTest {
     }
 
     private void breakLink(FakeAgent replica) {
-        replica.node().lockedOut = true;
-        replica.node().disconnect();
+        replica.node().link.lockedOut = true;
+        replica.node().link.disconnect();
         cluster.run(10_000);
     }
 

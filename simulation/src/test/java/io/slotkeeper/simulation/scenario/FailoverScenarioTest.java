@@ -133,7 +133,7 @@ class FailoverScenarioTest {
     void theLossIsEstimatedFromTheOffsets() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        replica.node().freeze(true);
+        replica.node().link.frozen = true;
         cluster.write("s1", 7);
         cluster.run(200);
 
@@ -147,7 +147,7 @@ class FailoverScenarioTest {
     void ofTwoReplicasTheOneFurtherAheadAfterAFreshReportWins() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        replicas.get(0).node().freeze(true);
+        replicas.get(0).node().link.frozen = true;
         cluster.write("s1", 5);
 
         cluster.crash(cluster.primaryOf("s1"));

@@ -52,7 +52,7 @@ class NewerClaimScenarioTest {
         StagedCluster cluster = claimsAreHighest(2, 1);
         FakeNode successor = cluster.primaryOf("s1").node();
         FakeAgent former = cluster.replicasOf("s1").get(0);
-        cluster.redis().forget(successor, former.node().id());
+        cluster.redis().commands().forget(successor, former.node().id());
         cluster.makeClaimant(former, 100, 20);
         long claim = former.node().configEpoch;
         cluster.bus().report(former);

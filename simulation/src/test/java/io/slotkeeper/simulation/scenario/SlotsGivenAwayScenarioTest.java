@@ -145,8 +145,11 @@ class SlotsGivenAwayScenarioTest {
         cluster.request(new MaintenanceRequest.Pause("s1", 60_000, ""));
         cluster.run(100);
         cluster.makeClaimant(former, 100, -1);
-        cluster.redis().forget(former.node(), cluster.primaryOf("s1").node().id());
+        cluster.redis()
+                .commands()
+                .forget(former.node(), cluster.primaryOf("s1").node().id());
         cluster.redis().nodes().forEach(node -> cluster.redis()
+                .commands()
                 .forget(node, former.node().id()));
         cluster.run(200);
         cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
