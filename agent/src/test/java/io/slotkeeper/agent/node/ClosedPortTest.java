@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.RedisAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -15,14 +16,15 @@ import org.junit.jupiter.api.condition.OS;
 
 class ClosedPortTest {
 
-    private static final String HOST = "127.0.0.1";
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final String HOST = LOOPBACK.getHostAddress();
 
     /** A kernel under load may put the refusal off, so one of several has to come at once. */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "other kernels refuse later")
     void knowsAPortAtWhichNobodyListens() throws IOException {
         try (Socket bound = new Socket()) {
-            bound.bind(new InetSocketAddress(HOST, 0));
+            bound.bind(new InetSocketAddress(LOOPBACK, 0));
             RedisAddress address = RedisAddress.tcp(HOST, bound.getLocalPort());
             assertThat(Stream.generate(() -> ClosedPort.refusal(address)).limit(100))
                     .anyMatch(Optional::isPresent);
@@ -32,7 +34,7 @@ class ClosedPortTest {
     @Test
     void aListenerThatAcceptsNobodyHasNotRefused() throws IOException {
         try (ServerSocket deaf = new ServerSocket()) {
-            deaf.bind(new InetSocketAddress(HOST, 0), 1);
+            deaf.bind(new InetSocketAddress(LOOPBACK, 0), 1);
             RedisAddress address = RedisAddress.tcp(HOST, deaf.getLocalPort());
             assertThat(Stream.generate(() -> ClosedPort.refusal(address)).limit(10))
                     .allMatch(Optional::isEmpty);
@@ -42,7 +44,7 @@ class ClosedPortTest {
     @Test
     void saysNothingOfNamesAndUnixSockets() throws IOException {
         try (Socket bound = new Socket()) {
-            bound.bind(new InetSocketAddress(HOST, 0));
+            bound.bind(new InetSocketAddress(LOOPBACK, 0));
             assertThat(ClosedPort.refusal(RedisAddress.tcp("localhost", bound.getLocalPort())))
                     .isEmpty();
             assertThat(ClosedPort.refusal(RedisAddress.parse("unix:/nonexistent")))
