@@ -13,8 +13,10 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
+import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,13 +67,20 @@ class AtomicSlotsIT {
         }
     }
 
+    /** By orders so short that the move is likely to end while one begins. Returns the most keys that any of them counted. */
     private long moveAll() {
-        return IntStream.range(0, 100)
-                .mapToObj(i -> MoveFigures.of(harness.done(0, migrate(250)).figures()))
-                .filter(figures -> figures.left() == 0)
-                .findFirst()
-                .orElseThrow()
-                .moved();
+        AtomicLong keys = new AtomicLong();
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(1))
+                .pollInSameThread()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> {
+                    MoveFigures figures =
+                            MoveFigures.of(harness.done(0, migrate(1)).figures());
+                    keys.accumulateAndGet(figures.moved(), Math::max);
+                    return figures.left() == 0;
+                });
+        return keys.get();
     }
 
     /** The source has granted the slots, and the target is about to take them. */

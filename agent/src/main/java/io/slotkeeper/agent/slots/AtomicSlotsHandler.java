@@ -133,11 +133,16 @@ public final class AtomicSlotsHandler {
                     .compose(permitted -> settled == before
                             ? node.run(begin(order.slots(), order.target().id()))
                             : Future.succeededFuture(NodeReply.error("the move was ended before it began")))
-                    .compose(reply -> reply.isError()
-                            ? Future.succeededFuture(
-                                    Outcome.failed("the node refused to move slots by itself: " + reply.error()))
-                            : ended(order, keys, until));
+                    .compose(reply -> reply.isError() ? refused(order, keys, reply) : ended(order, keys, until));
         });
+    }
+
+    /** The move of an earlier order may have come to its end since the node was last asked who owns the slots. */
+    private Future<Outcome> refused(SlotOrder.MigrateSlots order, long keys, NodeReply refusal) {
+        return node.refresh()
+                .map(read -> owns(order.target().id(), order.slots())
+                        ? figures(keys, 0)
+                        : Outcome.failed("the node refused to move slots by itself: " + refusal.error()));
     }
 
     private static Request begin(SlotSet slots, NodeId target) {
