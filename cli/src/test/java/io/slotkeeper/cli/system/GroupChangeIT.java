@@ -88,7 +88,13 @@ class GroupChangeIT implements PrintLogs.Source {
     }
 
     private void remove(String id) {
-        done(cluster.cli("coordinator", "remove", id), id + " has no vote any more, and ends");
+        CommandResult removed = cluster.cli("coordinator", "remove", id);
+        // On a busy machine an election may take longer than a leader waits for it.
+        if (removed.err().contains("no other coordinator took that over; try again")) {
+            cluster.awaitHealthy();
+            removed = cluster.cli("coordinator", "remove", id);
+        }
+        done(removed, id + " has no vote any more, and ends");
         assertThat(cluster.coordinator(id).awaitExit(SystemCluster.SOON))
                 .as(cluster.coordinator(id).output())
                 .isZero();

@@ -87,22 +87,31 @@ final class LeadershipTransfer {
     private Optional<String> handOver() {
         long deadline = System.nanoTime() + WITHIN_NANOS;
         try {
-            Optional<RaftPeerId> heir = heir();
-            while (heir.isPresent() && System.nanoTime() - deadline < 0) {
-                if (attempt(heir.get())) {
-                    Optional<String> next = heir.map(name -> Voter.idOf(name.toString()));
-                    LOG.info("{} has handed the leadership to {}.", server.getId(), next.get());
-                    return next;
-                }
-                // The heir has to catch up first, and nobody tells when it has.
-                LockSupport.parkNanos(PAUSE_NANOS);
-                heir = heir();
+            if (heir().isEmpty()) {
+                return Optional.empty();
             }
-            return Optional.empty();
+            Optional<String> next = Optional.empty();
+            while (next.isEmpty() && System.nanoTime() - deadline < 0) {
+                Optional<RaftPeerId> heir = heir();
+                next = (heir.isPresent() && attempt(heir.get()) ? heir : successor())
+                        .map(name -> Voter.idOf(name.toString()));
+                if (next.isEmpty()) {
+                    // The heir has to catch up first, or to be elected, and nobody tells when it has.
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            }
+            next.ifPresent(id -> LOG.info("{} has handed the leadership to {}.", server.getId(), id));
+            return next;
         } catch (IOException e) {
             LOG.warn("{} could not hand over the leadership; the others will elect a leader.", server.getId(), e);
             return Optional.empty();
         }
+    }
+
+    /** On a busy machine an election ends after the attempt that has caused it, and another one than the heir may win. */
+    private Optional<RaftPeerId> successor() throws IOException {
+        return Optional.ofNullable(server.getDivision(group).getInfo().getLeaderId())
+                .filter(leader -> !leader.equals(server.getId()));
     }
 
     private boolean attempt(RaftPeerId heir) throws IOException {
