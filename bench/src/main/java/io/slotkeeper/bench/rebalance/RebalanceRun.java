@@ -60,6 +60,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
                     StrayKeys.count(all),
                     Stream.concat(client.wrong().stream(), client.unexpected().stream())
                             .findFirst()
+                            .or(client::firstFailure)
                             .orElse(""));
         }
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -43,6 +44,7 @@ public final class CheckingClient implements AutoCloseable {
     private final List<String> unexpected = Collections.synchronizedList(new ArrayList<>());
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private final AtomicReference<String> firstFailure = new AtomicReference<>();
     private volatile boolean stopped;
 
     /** For a cluster of these nodes; as fast as it can. */
@@ -87,6 +89,11 @@ public final class CheckingClient implements AutoCloseable {
         return failures.get();
     }
 
+    /** Why the first of the {@link #failures} was one. */
+    public Optional<String> firstFailure() {
+        return Optional.ofNullable(firstFailure.get());
+    }
+
     /**
      * How long requests took that were sent within a period, redirections included, in nanoseconds.
      *
@@ -129,7 +136,9 @@ public final class CheckingClient implements AutoCloseable {
 
     @Override
     public String toString() {
-        return answers + " right answers, " + failures + " failures, wrong " + wrong + ", unexpected " + unexpected;
+        return answers + " right answers, " + failures + " failures"
+                + firstFailure().map(why -> " (" + why + ")").orElse("") + ", wrong " + wrong + ", unexpected "
+                + unexpected;
     }
 
     /** One thread. */
@@ -248,20 +257,21 @@ public final class CheckingClient implements AutoCloseable {
                     asking = false;
                 } catch (JedisConnectionException down) {
                     discard(node, slot);
-                    return failed();
+                    return failed(node + ": " + down.getMessage());
                 } catch (JedisDataException refused) {
                     if (!isOfAFailover(refused.getMessage())) {
                         unexpected.add(key + ": " + refused.getMessage());
                     }
                     owners.remove(slot);
-                    return failed();
+                    return failed(node + ": " + refused.getMessage());
                 }
             }
             owners.remove(slot);
-            return failed();
+            return failed("redirected " + REDIRECTIONS + " times for slot " + slot + ", last to " + node);
         }
 
-        private Optional<Object> failed() {
+        private Optional<Object> failed(String why) {
+            firstFailure.compareAndSet(null, why);
             failures.incrementAndGet();
             Pause.millis(5);
             return Optional.empty();
