@@ -14,6 +14,8 @@ final class LauncherOptions {
             "-Xms8m",
             "-Xmn2m",
             "-Xmx48m",
+            "-XX:MinHeapFreeRatio=25",
+            "-XX:MarkSweepDeadRatio=0",
             "-Xss512k",
             "-XX:StringTableSize=4096",
             "-XX:ReservedCodeCacheSize=24m",
