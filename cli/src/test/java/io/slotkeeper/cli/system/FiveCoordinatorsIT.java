@@ -23,8 +23,14 @@ class FiveCoordinatorsIT {
                     () -> "a leader other than " + lost,
                     () -> followers.contains(
                             survivor.get("/v1/status").path("leader").asText()));
-            Rest.Answer switched = survivor.promoteNow("switchover", "s1", "");
-            assertThat(switched.status()).as(switched.toString()).isEqualTo(200);
+            // On a busy machine a new leader may not have heard the replica's agent lately, and refuses until it has.
+            Await.until(SystemCluster.SOON, () -> "a switchover by the new leader", () -> {
+                Rest.Answer switched = survivor.promoteNow("switchover", "s1", "");
+                assertThat(switched.status() == 200 || switched.code().equals("NO_ELIGIBLE_REPLICA"))
+                        .as(switched.toString())
+                        .isTrue();
+                return switched.status() == 200;
+            });
 
             ClusterChecks.assertUndisturbed(cluster, () -> {
                 cluster.coordinator(followers.get(2)).kill9();
