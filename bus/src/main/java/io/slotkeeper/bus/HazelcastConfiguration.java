@@ -75,9 +75,8 @@ final class HazelcastConfiguration {
             Map.entry("hazelcast.max.join.merge.target.seconds", "5"),
             Map.entry("hazelcast.invocation.retry.pause.millis", "50"),
             Map.entry("hazelcast.tcp.join.previously.joined.member.address.retention.seconds", "0"),
-            // A partition holds a few addresses of the event bus. Each goes in one piece when a coordinator comes or
-            // goes, which is when
-            // the others have least time.
+            // A partition holds a few addresses of the event bus. Each goes in one piece when a coordinator
+            // comes or goes, which is when the others have least time.
             Map.entry("hazelcast.partition.migration.fragments.enabled", "false"),
             Map.entry("hazelcast.partition.migration.chunks.enabled", "false"),
             Map.entry("hazelcast.graceful.shutdown.max.wait", "2"),

@@ -18,6 +18,7 @@ class LauncherOptionsTest {
     @Test
     void benchmarksRunWithTheOptionsOfTheLauncher() throws IOException {
         String script = Files.readString(Path.of("..", "slotkeeper"));
+        LauncherOptions.MALLOC.forEach((name, value) -> assertThat(script).contains(name + "=\"" + value + "$"));
         COMMANDS.forEach((command, options) -> assertThat(script)
                 .as("options of %s", command)
                 .containsPattern("\\n    " + command + "\\)\\n      java_options=\"\\$java_options "
