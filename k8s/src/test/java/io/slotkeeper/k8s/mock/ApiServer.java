@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** An API server in this process: fabric8's mock with server-side apply, what kubectl needs, and the CRD installed. */
 public final class ApiServer implements AutoCloseable {
+    private static final CustomResourceDefinitionContext CLUSTERS =
+            CustomResourceDefinitionContext.fromCrd(CrdManifest.load());
+
     private final ApplyDispatcher dispatcher = new KubectlDispatcher();
     private final KubernetesMockServer server =
             new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(), dispatcher, false);
@@ -31,7 +34,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Runs at once. */
     public ApiServer() {
-        dispatcher.expectCustomResource(CustomResourceDefinitionContext.fromCrd(CrdManifest.load()));
+        dispatcher.expectCustomResource(CLUSTERS);
         dispatcher.expectCustomResource(new CustomResourceDefinitionContext.Builder()
                 .withGroup("monitoring.coreos.com")
                 .withVersion("v1")

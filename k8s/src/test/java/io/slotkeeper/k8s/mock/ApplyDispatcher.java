@@ -33,8 +33,8 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STATUS = "/status";
     private static final int UNPROCESSABLE = 422;
+    private static final CustomResources CUSTOM_RESOURCES = new CustomResources();
 
-    private final CustomResources customResources = new CustomResources();
     private final Map<String, JsonNode> applied = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
     private final List<Refusal> refusals = new CopyOnWriteArrayList<>();
@@ -111,8 +111,8 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         }
         Optional<JsonNode> old = Optional.ofNullable(before).map(map::get).map(ApplyDispatcher::parse);
         JsonNode wanted = parse(now);
-        customResources.addDefaults(wanted);
-        List<String> problems = customResources.problems(old, wanted);
+        CUSTOM_RESOURCES.addDefaults(wanted);
+        List<String> problems = CUSTOM_RESOURCES.problems(old, wanted);
         if (!problems.isEmpty()) {
             throw new Invalid("RedisCluster.slotkeeper.io \""
                     + wanted.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));

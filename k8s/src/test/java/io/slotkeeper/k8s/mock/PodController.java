@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ public final class PodController {
 
     /** Makes what is missing, removes what is too much. */
     public void run() {
+        List<Pod> pods = client.pods().inNamespace("ns").list().getItems();
         Set<String> wanted = new HashSet<>();
         for (StatefulSet set :
                 client.apps().statefulSets().inNamespace("ns").list().getItems()) {
@@ -50,18 +52,21 @@ public final class PodController {
             for (int i = 0; i < set.getSpec().getReplicas(); i++) {
                 String name = set.getMetadata().getName() + "-" + i;
                 wanted.add(name);
-                if (client.pods().inNamespace("ns").withName(name).get() == null) {
+                if (pods.stream().noneMatch(pod -> pod.getMetadata().getName().equals(name))) {
                     make(set, name);
                 }
                 ready += isReady(name) ? 1 : 0;
             }
-            set.setStatus(new StatefulSetStatusBuilder()
+            StatefulSetStatus status = new StatefulSetStatusBuilder()
                     .withReplicas(set.getSpec().getReplicas())
                     .withReadyReplicas(ready)
-                    .build());
-            client.resource(set).updateStatus();
+                    .build();
+            if (!status.equals(set.getStatus())) {
+                set.setStatus(status);
+                client.resource(set).updateStatus();
+            }
         }
-        client.pods().inNamespace("ns").list().getItems().stream()
+        pods.stream()
                 .filter(pod -> !wanted.contains(pod.getMetadata().getName()))
                 .forEach(pod -> client.resource(pod).delete());
     }

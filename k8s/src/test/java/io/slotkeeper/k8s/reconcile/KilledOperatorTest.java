@@ -10,25 +10,25 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster is made, rolled, given another setting, scaled out and in. In each of its lives the operator is killed before another one of its writes, and
- * the next operator goes on from what is there: all lives end the same.
+ * A cluster is made, rolled, given another setting, scaled out and in. In its n-th life the operator is killed before the n-th write for each of these
+ * wishes, and the next operator goes on from what is there: all lives end the same.
  */
 class KilledOperatorTest {
     @Test
     void whoeverComesNextFinishesTheWork() {
-        int write = 0;
-        boolean killed = true;
-        while (killed) {
-            write++;
+        int kills = 0;
+        int before = -1;
+        for (int write = 1; kills > before; write++) {
+            before = kills;
             Life life = new Life(write);
             try {
-                killed = life.live();
+                kills += life.live();
             } finally {
                 life.stop();
             }
         }
-        System.out.println("killed before each of " + (write - 1) + " writes");
-        assertThat(write).isGreaterThan(30);
+        System.out.println("killed before each of " + kills + " writes");
+        assertThat(kills).isGreaterThan(30);
     }
 
     private static final class Life extends LooksAtACluster {
@@ -36,9 +36,9 @@ class KilledOperatorTest {
 
         private final int lastWrite;
         private int writes;
-        private boolean killed;
+        private int kills;
 
-        /** The operator is killed before its n-th write. */
+        /** The operator is killed before its n-th write for each wish. */
         Life(int n) {
             lastWrite = n;
             coordinators = new FakeCoordinators("demo", 1, 2);
@@ -47,8 +47,8 @@ class KilledOperatorTest {
             aMachine();
         }
 
-        /** Whether the operator was killed. */
-        boolean live() {
+        /** How often the operator was killed. */
+        int live() {
             user("{shards: 1}");
             until(() -> redisPods().size() == 2);
             Map<String, String> before = uids();
@@ -68,10 +68,11 @@ class KilledOperatorTest {
             assertThat(status("Degraded")).as(toString()).isEqualTo("False AsExpected");
             assertThat(coordinators.switchovers()).as(toString()).hasSizeBetween(1, 2);
             assertThat(coordinators.begun()).as(toString()).hasSize(2);
-            return killed;
+            return kills;
         }
 
         private void until(BooleanSupplier done) {
+            writes = 0;
             for (int i = 0; i < ENOUGH; i++) {
                 lookAndMaybeDie();
                 pods.run();
@@ -92,7 +93,7 @@ class KilledOperatorTest {
             try {
                 look();
             } catch (KubernetesClientException e) {
-                killed = true;
+                kills++;
             } finally {
                 writes += api.failFromWrite(0);
             }
