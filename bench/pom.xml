@@ -152,14 +152,14 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>class-path-of-agents</id>
+            <id>class-paths-of-servers</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <java classname="io.slotkeeper.cli.AgentClassPath" classpath="${project.build.directory}/lib/slotkeeper.jar" fork="true" failonerror="true">
+                <java classname="io.slotkeeper.cli.ServerClassPath" classpath="${project.build.directory}/lib/slotkeeper.jar" fork="true" failonerror="true">
                   <arg file="${project.build.directory}/lib/slotkeeper.jar"/>
                 </java>
               </target>

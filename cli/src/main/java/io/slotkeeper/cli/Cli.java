@@ -60,6 +60,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,10 +86,7 @@ public final class Cli {
 
     /** With the command that these words begin with; with all of them if they begin with none, or with one that looks at the others. */
     static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
-        // An agent keeps what it has loaded, so the other commands are not even looked at.
-        List<Entry> all = words.length > 0 && words[0].equals("agent")
-                ? List.of(agent(launcher))
-                : commands(launcher, environment);
+        List<Entry> all = server(launcher, words).map(List::of).orElseGet(() -> commands(launcher, environment));
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
@@ -143,14 +141,30 @@ public final class Cli {
         }
     }
 
+    /** A server keeps what it has loaded, so the other commands are not even looked at. */
+    private static Optional<Entry> server(ProcessLauncher launcher, String... words) {
+        boolean oneWord = words.length == 1 || (words.length > 1 && words[1].startsWith("-"));
+        return Stream.of(agent(launcher), coordinator(launcher), quickstart(launcher))
+                .filter(server -> oneWord && server.name().equals(words[0]))
+                .findFirst();
+    }
+
+    private static Entry quickstart(ProcessLauncher launcher) {
+        return new Entry(QuickstartCommand.class, () -> new QuickstartCommand(launcher));
+    }
+
+    private static Entry coordinator(ProcessLauncher launcher) {
+        return new Entry(CoordinatorCommand.class, () -> new CoordinatorCommand(launcher));
+    }
+
     private static Entry agent(ProcessLauncher launcher) {
         return new Entry(AgentCommand.class, () -> new AgentCommand(launcher));
     }
 
     private static List<Entry> commands(ProcessLauncher launcher, Map<String, String> environment) {
         return List.of(
-                new Entry(QuickstartCommand.class, () -> new QuickstartCommand(launcher)),
-                new Entry(CoordinatorCommand.class, () -> new CoordinatorCommand(launcher)),
+                quickstart(launcher),
+                coordinator(launcher),
                 new Entry(BackupCommand.class, BackupCommand::new),
                 new Entry(CoordinatorListCommand.class, CoordinatorListCommand::new),
                 new Entry(CoordinatorAddCommand.class, CoordinatorAddCommand::new),

@@ -1,7 +1,7 @@
 package io.slotkeeper.dist;
 
-import io.slotkeeper.cli.AgentClassPath;
 import io.slotkeeper.cli.Cli;
+import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.process.DefaultLauncher;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -85,11 +85,10 @@ public final class Packages {
     private FileTree program() throws IOException {
         FileTree files = tree().copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.PROGRAM)
                 .add("lib/version", version + "\n")
-                .add("lib/slotkeeper.jar", FileTree.TEXT, ClassPathJar.of(classPath(), MAIN))
-                .add(
-                        "lib/" + AgentClassPath.JAR,
-                        FileTree.TEXT,
-                        ClassPathJar.of(AgentClassPath.within(classPath()), MAIN));
+                .add("lib/slotkeeper.jar", FileTree.TEXT, ClassPathJar.of(classPath(), MAIN));
+        for (ServerClassPath server : ServerClassPath.values()) {
+            files.add("lib/" + server.jar(), FileTree.TEXT, ClassPathJar.of(server.within(classPath()), MAIN));
+        }
         libraries.forEach(library -> files.add("lib/" + library.file(), FileTree.TEXT, library.content()));
         return files;
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
-import io.slotkeeper.cli.AgentClassPath;
+import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.File;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -46,14 +47,17 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         command.addAll(commonOptions());
         command.addAll(archive(args.get(0)));
         command.add("-Djava.io.tmpdir=" + directory);
-        boolean agent = args.get(0).equals("agent");
-        command.addAll(List.of("-cp", agent ? AgentClassPath.of(CLASS_PATH) : CLASS_PATH, "io.slotkeeper.cli.Main"));
+        Optional<ServerClassPath> server = Stream.of(ServerClassPath.values())
+                .filter(each -> each.name().equalsIgnoreCase(args.get(0)))
+                .findFirst();
+        command.addAll(
+                List.of("-cp", server.map(own -> own.of(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
         command.addAll(args);
         Path output = directory.resolve(name + ".out");
         Path errors = directory.resolve(name + ".err");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
-        if (agent || args.get(0).equals("coordinator")) {
+        if (server.isPresent()) {
             builder.environment().putAll(LauncherOptions.MALLOC);
         }
         try {
@@ -87,8 +91,11 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     private static List<String> commonOptions() {
         List<String> options = new ArrayList<>(List.of(
                 "-Dfile.encoding=UTF-8",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:AsyncDeflationInterval=10000",
                 "-Dvertx.disableDnsResolver=true",
                 "-Dio.netty.jfr.enabled=false",
+                "-Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false",
                 "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",

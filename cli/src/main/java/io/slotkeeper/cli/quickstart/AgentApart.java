@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.AgentClassPath;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.Main;
+import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
@@ -25,7 +25,7 @@ final class AgentApart implements ProcessLauncher {
 
     private final ProcessLauncher others;
     private final Path archive;
-    private final String classPath = AgentClassPath.of(System.getProperty("java.class.path"));
+    private final String classPath = ServerClassPath.AGENT.of(System.getProperty("java.class.path"));
     private final int clusterPort;
     private Process process;
 
@@ -67,7 +67,7 @@ final class AgentApart implements ProcessLauncher {
     }
 
     private void run(AgentSettings agent) {
-        List<String> command = new ArrayList<>(ClassArchive.listingJvm(archive));
+        List<String> command = new ArrayList<>(ClassList.listingJvm(list()));
         command.addAll(List.of("-cp", classPath, Main.class.getName()));
         command.addAll(List.of(
                 "agent",
@@ -95,6 +95,10 @@ final class AgentApart implements ProcessLauncher {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while the agent ended.", e);
         }
-        return ClassArchive.begin(archive, classPath);
+        return ClassArchive.begin(archive, ClassList.take(list()), classPath);
+    }
+
+    private Path list() {
+        return archive.resolveSibling(archive.getFileName() + ".loaded");
     }
 }

@@ -4,30 +4,27 @@ import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A class-data archive that a JVM of its own writes, of the classes that another one has listed. Unlike one that a JVM writes as it
  * exits, it holds the classes of the JDK and of old libraries too, and needs no archive of the JDK.
  */
 final class ClassArchive {
-    private static final String LISTS_CLASSES = "-XX:DumpLoadedClassList=";
     private static final long WRITING_SECONDS = 120;
 
     private final Path file;
     private final Path unfinished;
     private final Process writer;
 
-    private ClassArchive(Path file, String classPath) throws IOException {
+    private ClassArchive(Path file, ClassList classes, String classPath) throws IOException {
         this.file = file;
         this.unfinished = beside(file, ".new");
         Files.deleteIfExists(unfinished);
+        Files.write(list(file), classes.lines());
         this.writer = ProcessReaper.start(new ProcessBuilder(
                         java(),
                         "-XX:+UseSerialGC",
@@ -41,27 +38,19 @@ final class ClassArchive {
     }
 
     /**
-     * Begins to write it, of the classes that were listed for it.
+     * Begins to write it; classes that are not on the class path are passed over.
      *
      * @param classPath of those who will use the archive
      */
-    static ClassArchive begin(Path file, String classPath) {
+    static ClassArchive begin(Path file, ClassList classes, String classPath) {
         try {
-            return new ClassArchive(file, classPath);
+            return new ClassArchive(file, classes, classPath);
         } catch (IOException e) {
             throw failure(file, e.toString(), e);
         }
     }
 
-    /** The start of a command line: a JVM like this one, which lists its classes for that archive. */
-    static List<String> listingJvm(Path file) {
-        Stream<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> !option.startsWith(LISTS_CLASSES));
-        return Stream.concat(Stream.of(java(), LISTS_CLASSES + list(file)), options)
-                .toList();
-    }
-
-    private static String java() {
+    static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.quickstart;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.client.Health;
 import io.slotkeeper.cli.output.Json;
@@ -17,13 +18,13 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisProcessException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,8 +34,8 @@ import redis.clients.jedis.HostAndPort;
 /**
  * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
  * switches over twice and loses a primary, then stops. The classes that this loads go into archives: from these,
- * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Agents have an
- * archive of their own, since what is in it stays in memory.
+ * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Each of
+ * them has an archive of its own, since what is in it stays in memory.
  */
 @Command(
         name = "rehearse",
@@ -60,9 +61,14 @@ public final class RehearseCommand implements Callable<Integer> {
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description =
-                    "Notes the classes of this JVM here. It must list them in FILE.classes (-XX:DumpLoadedClassList).")
+            description = "Notes the classes of this JVM here. It must list them (-XX:DumpLoadedClassList).")
     Path archive;
+
+    @Option(
+            names = "--coordinators-archive",
+            paramLabel = "FILE",
+            description = "Notes those of them here that a coordinator may load.")
+    Path coordinatorsArchive;
 
     @Option(
             names = "--agents-archive",
@@ -94,14 +100,27 @@ public final class RehearseCommand implements Callable<Integer> {
         } finally {
             cluster.close();
         }
-        Stream.of(Optional.ofNullable(archive).map(RehearseCommand::archiveOwn), apart.map(AgentApart::archive))
-                .flatMap(Optional::stream)
-                .forEach(ClassArchive::await);
+        List<ClassArchive> begun = archiveOwn();
+        apart.map(AgentApart::archive).ifPresent(begun::add);
+        begun.forEach(ClassArchive::await);
         return ExitCode.OK.code();
     }
 
-    private static ClassArchive archiveOwn(Path file) {
-        return ClassArchive.begin(file, System.getProperty("java.class.path"));
+    private List<ClassArchive> archiveOwn() {
+        List<ClassArchive> begun = new ArrayList<>();
+        if (archive == null && coordinatorsArchive == null) {
+            return begun;
+        }
+        ClassList loaded = ClassList.takeOwn();
+        String classPath = System.getProperty("java.class.path");
+        if (archive != null) {
+            begun.add(ClassArchive.begin(archive, loaded, classPath));
+        }
+        if (coordinatorsArchive != null) {
+            begun.add(ClassArchive.begin(
+                    coordinatorsArchive, loaded.ofCoordinators(), ServerClassPath.COORDINATOR.of(classPath)));
+        }
+        return begun;
     }
 
     private static void changeSomething(CoordinatorClient client) {

@@ -22,6 +22,9 @@ final class RatisProperties {
     /** A record larger than this is refused. */
     static final SizeInBytes MAX_RECORD = SizeInBytes.valueOf("1MB");
 
+    /** The length before a record, and its checksum. */
+    private static final int FRAMING_BYTES = 8;
+
     private static final int PREALLOCATED = 1 << 20;
     /** How a leader tries to reach a follower that fails it: ten times at once, then every 100 ms. By default it would be every 5 s. */
     private static final String APPENDER_RETRIES = "1ms,10, 100ms,1000000000";
@@ -74,7 +77,8 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(segmentBytes));
         RaftServerConfigKeys.Log.setPreallocatedSize(
                 properties, SizeInBytes.valueOf(Math.min(segmentBytes, PREALLOCATED)));
-        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("2MB"));
+        RaftServerConfigKeys.Log.setWriteBufferSize(
+                properties, SizeInBytes.valueOf(MAX_RECORD.getSize() + FRAMING_BYTES));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_RECORD);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
         // The commit index is found again at a restart: writing it into the log would be a second write per commit.

@@ -13,28 +13,34 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AgentClassPathTest {
+class ServerClassPathTest {
     @TempDir
     private Path lib;
 
     @Test
-    void namesWhatAnAgentUsesInTheSameOrder() throws IOException {
+    void namesWhatEachServerUsesInTheSameOrder() throws IOException {
         Path program =
                 program("slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar kubernetes/snakeyaml-engine-2.jar"
                         + " slotkeeper-client-jedis-1.jar vertx-redis-client-5.jar");
 
-        AgentClassPath.main(new String[] {program.toString()});
+        ServerClassPath.main(new String[] {program.toString()});
 
-        try (JarFile jar = new JarFile(AgentClassPath.of(program.toString()))) {
-            assertThat(jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH))
-                    .isEqualTo("slotkeeper-cli-1.jar hazelcast-5.jar vertx-redis-client-5.jar");
+        assertThat(names(ServerClassPath.AGENT, program))
+                .isEqualTo("slotkeeper-cli-1.jar hazelcast-5.jar vertx-redis-client-5.jar");
+        assertThat(names(ServerClassPath.COORDINATOR, program))
+                .isEqualTo("slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar");
+    }
+
+    private static String names(ServerClassPath server, Path program) throws IOException {
+        try (JarFile jar = new JarFile(server.of(program.toString()))) {
+            return jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
         }
     }
 
     @Test
     void isTheProgramsWhereNoBuildHasMadeOne() throws IOException {
         String program = program("hazelcast-5.jar").toString();
-        assertThat(AgentClassPath.of(program)).isEqualTo(program);
+        assertThat(ServerClassPath.AGENT.of(program)).isEqualTo(program);
     }
 
     private Path program(String classPath) throws IOException {

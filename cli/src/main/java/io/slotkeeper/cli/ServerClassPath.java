@@ -1,0 +1,69 @@
+package io.slotkeeper.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The class path of a server: the program's, without the largest libraries of its other parts. A JVM keeps the directory of every jar
+ * on its heap, and these would take 5 MiB.
+ */
+public enum ServerClassPath {
+    AGENT("ratis"),
+    COORDINATOR("vertx-redis-client");
+
+    private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
+            + "|lettuce|reactor|jedis|embedded-redis|slotkeeper-(k8s|simulation|client)";
+
+    private final Pattern ofOtherParts;
+
+    ServerClassPath(String ofTheOtherServer) {
+        this.ofOtherParts = Pattern.compile("(" + ofTheOtherServer + "|" + OF_NO_SERVER + ")[-/].*");
+    }
+
+    /** Its name beside {@code slotkeeper.jar}; it holds nothing but the names of other jars. */
+    public String jar() {
+        return name().toLowerCase(Locale.ROOT) + ".jar";
+    }
+
+    /** Writes the jar of each server beside the one that the argument names; the build calls it. */
+    public static void main(String[] args) throws IOException {
+        for (ServerClassPath server : values()) {
+            server.writeBeside(Path.of(args[0]));
+        }
+    }
+
+    private void writeBeside(Path program) throws IOException {
+        Manifest manifest;
+        try (JarFile jar = new JarFile(program.toFile())) {
+            manifest = jar.getManifest();
+        }
+        Attributes main = manifest.getMainAttributes();
+        main.put(Attributes.Name.CLASS_PATH, within(main.getValue(Attributes.Name.CLASS_PATH)));
+        try (OutputStream out = Files.newOutputStream(program.resolveSibling(jar()))) {
+            new JarOutputStream(out, manifest).close();
+        }
+    }
+
+    /** What the server needs of a manifest's class path. */
+    public String within(String names) {
+        return Arrays.stream(names.split(" "))
+                .filter(name -> !ofOtherParts.matcher(name).matches())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** For a server that a program with this class path starts; the same where no build has made one. */
+    public String of(String classPath) {
+        Path jar = Path.of(classPath).resolveSibling(jar());
+        return classPath.endsWith("slotkeeper.jar") && Files.exists(jar) ? jar.toString() : classPath;
+    }
+}

@@ -1,0 +1,65 @@
+package io.slotkeeper.cli.quickstart;
+
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The classes that a JVM has loaded, as it writes them down for an archive.
+ *
+ * @param lines each names a class, or a lambda of one
+ */
+record ClassList(List<String> lines) {
+    private static final String OPTION = "-XX:DumpLoadedClassList=";
+
+    /** What only the other parts of a rehearsal load: agents, and the command with its clients. */
+    private static final Pattern OF_NO_COORDINATOR = Pattern.compile("(@lambda-proxy )?("
+            + "io/slotkeeper/(agent|testkit|cli/client|cli/quickstart)"
+            + "|java/net/http|jdk/internal/net/http)/.*");
+
+    /** The start of a command line: a JVM like this one, which lists its classes in that file. */
+    static List<String> listingJvm(Path file) {
+        return Stream.concat(
+                        Stream.of(ClassArchive.java(), OPTION + file),
+                        options().filter(option -> !option.startsWith(OPTION)))
+                .toList();
+    }
+
+    private static Stream<String> options() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream();
+    }
+
+    /** Those of this JVM until now; can be asked once. */
+    static ClassList takeOwn() {
+        return take(options()
+                .filter(option -> option.startsWith(OPTION))
+                .map(option -> Path.of(option.substring(OPTION.length())))
+                .reduce((earlier, later) -> later)
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED, "This JVM lists no classes: start it with " + OPTION + "FILE.")));
+    }
+
+    /** Reads a list, and deletes its file. */
+    static ClassList take(Path file) {
+        try {
+            ClassList list = new ClassList(Files.readAllLines(file));
+            Files.delete(file);
+            return list;
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "The list of classes cannot be read: " + e, e);
+        }
+    }
+
+    /** Those of a rehearsal that its coordinators may have loaded. */
+    ClassList ofCoordinators() {
+        return new ClassList(lines.stream()
+                .filter(OF_NO_COORDINATOR.asMatchPredicate().negate())
+                .toList());
+    }
+}
