@@ -77,7 +77,9 @@ final class HeartbeatSender {
     private void beat() {
         node.tick().onComplete(done -> {
             report();
-            rhythm.ifPresent(beats -> guard.beaten(beats.lateMillis()));
+            long lateMillis = rhythm.map(Rhythm::lateMillis).orElse(0L);
+            reports.beaten(lateMillis, System.nanoTime());
+            guard.beaten(lateMillis);
         });
     }
 

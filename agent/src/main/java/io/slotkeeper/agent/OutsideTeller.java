@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Tells the coordinators where clients outside reach the node, now and then, so that none misses it. On the agent's event loop. */
 final class OutsideTeller {
-    private static final long TELL_MILLIS = 5 * Rhythm.AT_REST_MILLIS;
+    private static final long TELL_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
 
     private final Vertx vertx;
     private final Lines lines;

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
-    private static final long LOOK_MILLIS = 6 * Rhythm.AT_REST_MILLIS;
+    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
 
     private final Vertx vertx;
     private final NodeWatch node;

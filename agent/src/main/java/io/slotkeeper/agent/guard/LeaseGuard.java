@@ -49,7 +49,7 @@ public final class LeaseGuard implements Guardian {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
     private static final long RETRY_MILLIS = 20;
     private static final long LAST_LOOK_MILLIS = 10;
-    private static final long NOTE_MILLIS = 5 * Rhythm.AT_REST_MILLIS;
+    private static final long NOTE_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
     private static final long HELD_UP_MILLIS = 20;
 
     private final Vertx vertx;

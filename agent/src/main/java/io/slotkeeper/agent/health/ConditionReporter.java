@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * started since. All on the agent's event loop.
  */
 public final class ConditionReporter {
-    private static final long LOOK_MILLIS = 6 * Rhythm.AT_REST_MILLIS;
+    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
     private static final long TELL_NANOS = 5_000_000_000L;
     /** At first nobody may hear it, and a change at one node says nothing before the others' state is known: it is told at every look. */
     private static final long NEW_NANOS = 15_000_000_000L;

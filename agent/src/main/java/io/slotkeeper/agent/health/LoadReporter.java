@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Tells what the node has to do, every two seconds while it answers. All on the agent's event loop. */
 public final class LoadReporter {
-    private static final long TELL_MILLIS = 10 * Rhythm.AT_REST_MILLIS;
+    private static final long TELL_MILLIS = 7 * Rhythm.AT_REST_MILLIS;
     private static final List<Request> QUESTIONS = List.of(
             NodeRequests.of("INFO", "clients"),
             NodeRequests.of("INFO", "memory"),

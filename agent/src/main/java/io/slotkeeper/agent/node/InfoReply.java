@@ -17,9 +17,8 @@ public final class InfoReply {
     private static final String OWN_COUNT = "min_slaves_good_slaves";
 
     private static final Pattern LAG = Pattern.compile("lag=([0-9]{1,18})");
-    private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
-    private static final Pattern NO_HISTORY = Pattern.compile("0*");
+    private static final String NO_HISTORY = "0".repeat(40);
 
     /** Searched when it is asked: an agent reads some dozen of several hundred fields a second. */
     private final String lines;
@@ -61,8 +60,11 @@ public final class InfoReply {
     /** The field, or what is given when it is missing or no number. */
     public long number(String name, long otherwise) {
         String value = text(name);
-        boolean number = NUMBER.matcher(value).matches();
-        return number ? Long.parseLong(value) : otherwise;
+        try {
+            return value.isEmpty() ? otherwise : Long.parseLong(value);
+        } catch (NumberFormatException e) {
+            return otherwise;
+        }
     }
 
     /** INFO server: it is Valkey, which tells the version of Redis that it comes from besides its own. */
@@ -158,8 +160,6 @@ public final class InfoReply {
     /** INFO replication: the history before the present one, and where it ended for this node. */
     public Resumed resumed() {
         String former = text("master_replid2");
-        return NO_HISTORY.matcher(former).matches()
-                ? Resumed.UNKNOWN
-                : new Resumed(former, number("second_repl_offset", -1));
+        return NO_HISTORY.startsWith(former) ? Resumed.UNKNOWN : new Resumed(former, number("second_repl_offset", -1));
     }
 }

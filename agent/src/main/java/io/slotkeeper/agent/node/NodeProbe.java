@@ -51,6 +51,7 @@ public final class NodeProbe {
     private final CopiedAddress copiedAddress = new CopiedAddress();
     private InfoReply replication = InfoReply.parse("");
     private InfoReply server = InfoReply.parse("");
+    private Optional<NodeProblem> unusable = Optional.empty();
     private InfoReply cluster = InfoReply.parse("");
     private Optional<ClusterNodesReply> nodes = Optional.empty();
     private Optional<NodeId> followed = Optional.empty();
@@ -174,7 +175,6 @@ public final class NodeProbe {
         if (!introduced) {
             return ProbeOutcome.BUSY;
         }
-        Optional<NodeProblem> unusable = serverProblem();
         if (unusable.isPresent()) {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
@@ -200,6 +200,7 @@ public final class NodeProbe {
         String before = server.text("run_id");
         sawOtherRun = !before.isEmpty() && !before.equals(reply.text("run_id"));
         server = reply;
+        unusable = serverProblem();
         introduced = true;
     }
 

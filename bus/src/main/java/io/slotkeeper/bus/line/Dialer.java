@@ -24,9 +24,9 @@ final class Dialer {
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
     private static final long REDIAL_MILLIS = 100;
     /** Little more than a second: whoever dials can dial again. */
-    private static final int PATIENCE_TICKS = 6;
+    private static final int PATIENCE_TICKS = 4;
     /** The other end takes connections and says nothing: it has no processor, and to dial again would only cost it more. */
-    private static final int PATIENCE_WITH_THE_SLOW_TICKS = 15;
+    private static final int PATIENCE_WITH_THE_SLOW_TICKS = 10;
     /** Something else listens there, or nobody reads. */
     private static final int REST_TICKS = 10;
     /** Once or twice may be chance: the coordinator was ending. */

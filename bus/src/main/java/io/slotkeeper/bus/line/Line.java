@@ -15,10 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** One connection to another process, and what is known of it. All on the context of its {@link Switchboard}. */
 final class Line {
-    private static final int SILENT_TICKS = 6;
-
-    /** After so many whole ticks without a word this end says that it is alive. */
-    private static final int QUIET_TICKS = 2;
+    private static final int SILENT_TICKS = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
 
@@ -30,8 +27,8 @@ final class Line {
     private final Map<Long, Promise<byte[]>> questions = new HashMap<>();
     private String process = "";
     private int silentTicks;
-    /** Ticks since something was sent, which says as much as {@link LineFrame#ALIVE}. */
-    private int quietTicks;
+    /** Something was sent since the last tick, which says as much as {@link LineFrame#ALIVE}. */
+    private boolean hasSpoken;
 
     /** Messages of this turn of the event loop: a write costs both ends more than all else that they do with one. */
     private Buffer unsent = Buffer.buffer();
@@ -67,7 +64,7 @@ final class Line {
     }
 
     void write(LineFrame frame) {
-        quietTicks = 0;
+        hasSpoken = true;
         Framing.append(unsent, frame.encode());
         flush();
     }
@@ -75,7 +72,7 @@ final class Line {
     /** Sends what may as well be lost, unless the other end does not even read what it got before. */
     void writeOrDrop(byte[] encoded) {
         if (!socket.writeQueueFull()) {
-            quietTicks = 0;
+            hasSpoken = true;
             if (unsent.length() == 0) {
                 context.runOnContext(turn -> flush());
             }
@@ -134,7 +131,7 @@ final class Line {
         silentTicks = 0;
     }
 
-    /** Nothing has come for more than a second, although every end says something within three ticks. */
+    /** Nothing has come for more than a second, although every end says something at each tick. */
     boolean isSilent() {
         return silentTicks > SILENT_TICKS;
     }
@@ -147,10 +144,10 @@ final class Line {
         silentTicks++;
         if (silentTicks > patience) {
             close();
-        } else if (quietTicks >= QUIET_TICKS) {
+        } else if (!hasSpoken) {
             writeOrDrop(LineFrame.ALIVE);
         }
-        quietTicks++;
+        hasSpoken = false;
     }
 
     void close() {

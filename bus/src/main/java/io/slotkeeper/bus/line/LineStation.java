@@ -22,10 +22,10 @@ import javax.net.ssl.SSLException;
 public final class LineStation {
     private static final long DIAL_MILLIS = 100;
     /** While there is a line to everybody: how soon one to a coordinator is opened that has just come. */
-    private static final long DIAL_AT_REST_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
+    private static final long DIAL_AT_REST_MILLIS = 2 * Rhythm.AT_REST_MILLIS;
 
     /** Half a minute: an agent that was paused goes on with its line, and needs its lease at once. */
-    private static final int PATIENCE_TICKS = 150;
+    private static final int PATIENCE_TICKS = 100;
     /** As Redis derives the port of its cluster bus. */
     private static final int OFFSET = 10_000;
 
@@ -62,6 +62,11 @@ public final class LineStation {
     /** Where a coordinator with that cluster port takes lines, unless something else has the port. */
     public static int portFor(int clusterPort) {
         return clusterPort + OFFSET <= LAST_PORT ? clusterPort + OFFSET : clusterPort - OFFSET;
+    }
+
+    /** Whose event loop carries the lines. */
+    public Vertx vertx() {
+        return vertx;
     }
 
     /** What the process sends and serves. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.bus.line;
 
+import io.slotkeeper.core.detect.ReportRhythm;
 import io.vertx.core.Vertx;
 import java.util.function.LongSupplier;
 
@@ -10,8 +11,8 @@ import java.util.function.LongSupplier;
  * <p>All rhythms of a process count from one moment, so that their beats fall together: at rest, to be woken costs more than the work.
  */
 public final class Rhythm {
-    /** From one report of an agent at rest to the next, with the usual lease. Whatever else an idle process does, it does at a multiple of this. */
-    public static final long AT_REST_MILLIS = 200;
+    /** From one report of an agent at rest to the next. Whatever else an idle process does, it does at a multiple of this. */
+    public static final long AT_REST_MILLIS = ReportRhythm.LONGEST_MILLIS;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long ORIGIN_NANOS = System.nanoTime();

@@ -39,6 +39,9 @@ final class LeaderWatch implements AutoCloseable {
     /** While this one leads. */
     private static final long AT_REST_MILLIS = 250;
 
+    /** While nobody else votes. */
+    private static final long ALONE_MILLIS = 2000;
+
     private final RaftServer server;
     private final RaftGroupId group;
     private final String self;
@@ -51,7 +54,7 @@ final class LeaderWatch implements AutoCloseable {
     /** The connection to the leader, of this thread only. */
     private Optional<Link> link = Optional.empty();
 
-    private boolean leads;
+    private long pauseMillis = EVERY_MILLIS;
 
     /** An idle connection. */
     private static final class Link {
@@ -116,7 +119,7 @@ final class LeaderWatch implements AutoCloseable {
         var unused = thread.schedule(
                 () -> {
                     look();
-                    lookIn(leads ? AT_REST_MILLIS : EVERY_MILLIS);
+                    lookIn(pauseMillis);
                 },
                 millis,
                 TimeUnit.MILLISECONDS);
@@ -125,7 +128,9 @@ final class LeaderWatch implements AutoCloseable {
     private void look() {
         try {
             Optional<String> known = leader.get();
-            leads = known.equals(Optional.of(self));
+            boolean leads = known.equals(Optional.of(self));
+            long whileLeading = voters.get().size() == 1 ? ALONE_MILLIS : AT_REST_MILLIS;
+            pauseMillis = leads ? whileLeading : EVERY_MILLIS;
             follow(leads ? Optional.empty() : known);
             if (link.filter(Link::isRefused).isPresent()) {
                 RaftPeer gone = link.get().peer;

@@ -37,8 +37,9 @@ public final class AgentNews {
         data.put(report.agent(), report);
     }
 
-    public void told(NodeCondition condition) {
-        conditions.put(condition.agent(), condition);
+    /** Returns whether it is another one than before. */
+    public boolean told(NodeCondition condition) {
+        return !condition.equals(conditions.put(condition.agent(), condition));
     }
 
     public void told(AgentNote note, Moment now) {

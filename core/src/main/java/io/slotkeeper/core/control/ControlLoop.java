@@ -4,11 +4,11 @@ import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.PublishTimed;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * <pre>
  * event                what happens
  * Tick                 every shard: analyse, decide, repair; form the cluster; keep paths warm (a follower: only that);
- *                      begin to renew leases
+ *                      begin to renew leases. While nothing happens only the last two: {@link Quiet}
  * ReportReceived       detector; register the node; the reporter's shard: analyse, decide, repair
  * RecordApplied        state; a PRIMARY_ELECTED starts a promotion, an end of an election answers its request
  * ReplyReceived        the part that sent the command goes on
@@ -57,6 +57,12 @@ public final class ControlLoop {
         return leadership.map(Leadership::overview).orElseGet(following::overview);
     }
 
+    /** How the current operation gets on; empty when there is none. */
+    public Optional<LiveProgress> progress(Moment now) {
+        context.begin(now);
+        return leadership.map(Leadership::progress).orElseGet(following::progress);
+    }
+
     private void dispatch(ControlEvent event) {
         if (event instanceof ControlEvent.ReportReceived received) {
             onReport(received.report());
@@ -64,6 +70,7 @@ public final class ControlLoop {
             context.news().told(received.note(), context.now());
             leadership.ifPresent(leader -> leader.heard(received.note()));
         } else if (event instanceof ControlEvent.ReplyReceived received) {
+            noticeNews(received.reply().report());
             context.detector().heard(received.reply().report(), context.now());
             context.commandEnded(received.reply().commandId(), CommandOutcome.of(received.reply()));
         } else if (event instanceof ControlEvent.DataTold told) {
@@ -84,7 +91,9 @@ public final class ControlLoop {
         } else if (event instanceof ControlEvent.AgentDeparted departed) {
             context.detector().departed(departed.agent());
         } else if (event instanceof ControlEvent.ConditionReceived received) {
-            context.news().told(received.condition());
+            if (context.news().told(received.condition())) {
+                leadership.ifPresent(Leadership::stirred);
+            }
         } else if (event instanceof ControlEvent.NodeProbed probed) {
             context.probed(probed.node(), probed.found());
         } else if (event instanceof ControlEvent.Published published) {
@@ -122,12 +131,22 @@ public final class ControlLoop {
     }
 
     private void onReport(AgentReport report) {
-        Optional<AgentSession> before =
-                context.detector().session(report.identity().name());
+        boolean news = noticeNews(report);
         FailureDetector.Hearing hearing = context.detector().heard(report, context.now());
-        boolean news =
-                before.filter(session -> report.repeats(session.report())).isEmpty();
         leadership.ifPresent(leader -> leader.heard(report, hearing, news));
+    }
+
+    /** Whether a report says anything else than the one before; a follower does not care. */
+    private boolean noticeNews(AgentReport report) {
+        boolean news = leadership.isPresent()
+                && context.detector()
+                        .session(report.identity().name())
+                        .filter(before -> report.repeats(before.report()))
+                        .isEmpty();
+        if (news) {
+            leadership.get().stirred();
+        }
+        return news;
     }
 
     private void onApplied(ControlEvent.RecordApplied applied) {

@@ -4,6 +4,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.Differences;
+import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationWatch;
 import io.slotkeeper.core.overview.Overviews;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -35,6 +36,10 @@ final class Following {
 
     void requested(long id) {
         context.refuse(id, RefusalCode.NOT_LEADER, "this coordinator does not lead; ask the leader");
+    }
+
+    Optional<LiveProgress> progress() {
+        return operationWatch.progress();
     }
 
     ClusterOverview overview() {

@@ -27,6 +27,7 @@ import io.slotkeeper.core.migrate.PlanWeighing;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.Differences;
+import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationWatch;
 import io.slotkeeper.core.overview.Overviews;
 import io.slotkeeper.core.protocol.AgentNote;
@@ -91,6 +92,7 @@ final class Leadership {
     private final Declarations declarations;
     private final Overviews overviews;
     private final Drills drills;
+    private final Quiet quiet;
     private final Warmth warmth;
 
     /** @param freshClusterId to be the cluster's id if it has none yet */
@@ -124,7 +126,8 @@ final class Leadership {
         differences = new Differences(context);
         overviews = new Overviews(context, pauses, operationWatch, differences);
         drills = new Drills(context, promotions, overviews);
-        warmth = new Warmth(context);
+        quiet = new Quiet(context);
+        warmth = new Warmth(context, quiet);
     }
 
     /** Initialises an empty log, or goes on with what the last leader began. */
@@ -152,8 +155,17 @@ final class Leadership {
         operationWatch.tick();
         if (!context.state().initialized()) {
             initialize();
-            return;
+        } else if (quiet.isLookDue()) {
+            look();
+            warmth.keep();
+            leases.tick();
+        } else {
+            warmth.keep();
+            leases.tickWhenQuiet();
         }
+    }
+
+    private void look() {
         formation.planWhenGathered();
         context.state().map().shards().forEach(this::attendTo);
         migrations.attend();
@@ -171,8 +183,11 @@ final class Leadership {
             staleSlotViews.tick();
             spares.tick();
         }
-        warmth.keep();
-        leases.tick();
+    }
+
+    /** Something has happened that the next ticks have to look at. */
+    void stirred() {
+        quiet.stir();
     }
 
     void heard(AgentNote note) {
@@ -244,6 +259,9 @@ final class Leadership {
      * @param before the state without it
      */
     void applied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
+        if (!(record instanceof LeaderPresent)) {
+            quiet.stir();
+        }
         promotions.applied(record, outcome);
         failovers.applied(record, before);
         context.applied(record, outcome);
@@ -274,6 +292,7 @@ final class Leadership {
     }
 
     void requested(long id, Request<?> request) {
+        quiet.stir();
         if (request instanceof PromotionRequest promotion) {
             promotions.requested(promotion, result -> context.emit(new Effect.Answer(id, result)));
         } else if (request instanceof OperationRequest operation) {
@@ -297,6 +316,10 @@ final class Leadership {
 
     void doubted(long round) {
         leases.doubted(round);
+    }
+
+    Optional<LiveProgress> progress() {
+        return operationWatch.progress();
     }
 
     ClusterOverview overview() {

@@ -16,6 +16,7 @@ import java.util.List;
  * <pre>
  * a new leader    commits and asks again and again, each time when the time before has ended, for warmUpRounds times
  * from then on    once every {@link #EVERY_MILLIS}, the agents in turn
+ * when quiet      once every {@link #WHEN_QUIET_MILLIS}
  * </pre>
  *
  * What took longer than {@link #BUSY_MILLIS} is repeated with the next tick only: on a busy machine leases need the processor more.
@@ -25,8 +26,10 @@ final class Warmth {
     private static final long TIMEOUT_MILLIS = 1000;
     private static final long BUSY_MILLIS = 20;
     private static final long EVERY_MILLIS = 500;
+    private static final long WHEN_QUIET_MILLIS = 2000;
 
     private final LoopContext context;
+    private final Quiet quiet;
     private long lastNanos;
     private int commitsLeft;
     private int ordersLeft;
@@ -35,15 +38,17 @@ final class Warmth {
     private long askingNanos;
     private int turn;
 
-    Warmth(LoopContext context) {
+    Warmth(LoopContext context, Quiet quiet) {
         this.context = context;
+        this.quiet = quiet;
         this.commitsLeft = context.options().warmUpRounds();
         this.ordersLeft = context.options().warmUpRounds();
         this.lastNanos = context.now().nanos();
     }
 
     void keep() {
-        if (isElecting()) {
+        boolean due = context.now().millisSince(lastNanos) >= (quiet.holds() ? WHEN_QUIET_MILLIS : EVERY_MILLIS);
+        if (!(due || commitsLeft > 0 || ordersLeft > 0) || isElecting()) {
             return;
         }
         if (commitsLeft > 0) {
@@ -52,7 +57,7 @@ final class Warmth {
         if (ordersLeft > 0 && !asking) {
             ask();
         }
-        if (context.now().millisSince(lastNanos) >= EVERY_MILLIS) {
+        if (due) {
             lastNanos = context.now().nanos();
             commit();
             ask();

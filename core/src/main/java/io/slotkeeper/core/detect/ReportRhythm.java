@@ -7,21 +7,28 @@ import java.util.Optional;
 /**
  * How soon an agent looks at its node again and reports: every heartbeat while something changes, more rarely once nothing has for a while.
  * Three reports still reach the leader before the agent would ask for endorsements, so where leases are long because processors are
- * scarce, agents ask for less of them. Reads no clock, does no I/O; belongs to one agent.
+ * scarce, agents ask for less of them. On a machine that has had time for half a minute, two do. Reads no clock, does no I/O; belongs to one agent.
  */
 public final class ReportRhythm {
     /** Nothing must have changed for so long. */
     static final long CALM_AFTER_MILLIS = 2000;
 
+    /** Nothing must have changed for so long, and no beat have been late, for the rarest reports. */
+    static final long AT_REST_AFTER_MILLIS = 30_000;
+
     /** The longest time between two reports. {@link FailureDetector} and the lengths of leases count on it. */
-    static final long LONGEST_MILLIS = 300;
+    public static final long LONGEST_MILLIS = 300;
 
     private static final int REPORTS_PER_LEASE = 3;
+    private static final int REPORTS_PER_LEASE_AT_REST = 2;
+    private static final long LATE_MILLIS = 50;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final long heartbeatMillis;
     private Optional<AgentReport> last = Optional.empty();
     private long changedNanos;
+    /** When something changed last, or a beat was late. */
+    private long disturbedNanos;
 
     /** @param heartbeatMillis from one report to the next while something changes */
     public ReportRhythm(long heartbeatMillis) {
@@ -32,8 +39,21 @@ public final class ReportRhythm {
     public void reported(AgentReport report) {
         if (last.filter(report::repeats).isEmpty()) {
             changedNanos = report.sentNanos();
+            disturbedNanos = changedNanos;
         }
         last = Optional.of(report);
+    }
+
+    /**
+     * The report of a beat has gone out.
+     *
+     * @param lateMillis since the beat was due
+     * @param now on the agent's clock
+     */
+    public void beaten(long lateMillis, long now) {
+        if (lateMillis >= LATE_MILLIS) {
+            disturbedNanos = now;
+        }
     }
 
     /**
@@ -46,7 +66,9 @@ public final class ReportRhythm {
         if (last.isEmpty() || now - changedNanos < CALM_AFTER_MILLIS * NANOS_PER_MILLI) {
             return heartbeatMillis;
         }
-        long room = (lease.leaseMillis() - lease.askBeforeMillis()) / REPORTS_PER_LEASE;
+        boolean atRest = now - disturbedNanos >= AT_REST_AFTER_MILLIS * NANOS_PER_MILLI;
+        long room = (lease.leaseMillis() - lease.askBeforeMillis())
+                / (atRest ? REPORTS_PER_LEASE_AT_REST : REPORTS_PER_LEASE);
         return Math.max(heartbeatMillis, Math.min(LONGEST_MILLIS, room));
     }
 }

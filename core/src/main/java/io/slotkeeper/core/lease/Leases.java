@@ -9,6 +9,7 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.detect.ReportRhythm;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -48,6 +49,9 @@ import java.util.stream.Collectors;
  * process that restarted meanwhile would know nothing of the pause. The order matters: heartbeats, then confirmation, then lease ({@code docs/safety.md}, steps 1 and 4).
  */
 public final class Leases {
+    /** A leader that hears no heartbeat has to find out whether it still leads. */
+    private static final long LONGEST_REST_MILLIS = ReportRhythm.LONGEST_MILLIS + 50;
+
     private final LoopContext context;
     private final LeaseTiming timing;
     private final LeaseGrants grants;
@@ -69,6 +73,24 @@ public final class Leases {
             context.emit(new Effect.ConfirmLeadership(
                     grants.begin(context.nextNumber(), context.detector().sessions(), context.now()), context.term()));
         }
+    }
+
+    /** A tick while nothing happens: agents report less often than the ticks come, and a round without a heartbeat would grant nothing. */
+    public void tickWhenQuiet() {
+        if (context.now().millisSince(beganNanos) >= LONGEST_REST_MILLIS || isHeartbeatWaiting()) {
+            tick();
+        }
+    }
+
+    private boolean isHeartbeatWaiting() {
+        for (Shard shard : context.state().map().shards()) {
+            Optional<AgentSession> session =
+                    context.detector().session(shard.primary().agent());
+            if (session.isPresent() && !grants.isAcknowledged(session.get())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public void confirmed(long round) {

@@ -2,6 +2,7 @@ package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.detect.ReportRhythm;
 
 /**
  * How long the leases of one primary should be, by how late they were renewed. Soft state of one leader, on its own clock; no I/O.
@@ -23,9 +24,6 @@ public final class Renewals {
 
     /** How long all must come in time before the lease gets shorter. */
     static final long STEADY_MILLIS = 120_000;
-
-    /** From one heartbeat to the next when nothing changes, with the usual lease. */
-    private static final long BEAT_AT_REST_MILLIS = 200;
 
     private static final int LATE = 2;
     private static final int EARLY = 4;
@@ -67,7 +65,7 @@ public final class Renewals {
     /** Most of the heartbeats that were due were sent and not heard. */
     private boolean wasCutOff(AgentSession session, long lagMillis) {
         long silentMillis = (session.heardNanos() - heardNanos) / 1_000_000;
-        long unheardMillis = (session.report().sequence() - sequence - 1) * BEAT_AT_REST_MILLIS;
+        long unheardMillis = (session.report().sequence() - sequence - 1) * ReportRhythm.LONGEST_MILLIS;
         return 2 * unheardMillis > silentMillis && 2 * lagMillis < silentMillis;
     }
 

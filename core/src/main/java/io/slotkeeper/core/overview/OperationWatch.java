@@ -70,7 +70,7 @@ public final class OperationWatch {
     }
 
     /** How the current operation gets on; empty when there is none. */
-    Optional<LiveProgress> progress() {
+    public Optional<LiveProgress> progress() {
         return context.state().operations().current().map(this::progress);
     }
 

@@ -20,6 +20,24 @@ class ReportRhythmTest {
     }
 
     @Test
+    void afterHalfAMinuteAThirdAsOften() {
+        report(1, ProcessState.UP);
+        rhythm.beaten(49, 20_000_000_000L);
+
+        assertThat(millis(LeaseTiming.defaults(), 30_000)).isEqualTo(200);
+        assertThat(millis(LeaseTiming.defaults(), 30_001)).isEqualTo(300);
+    }
+
+    @Test
+    void notOnAMachineThatLetsBeatsWait() {
+        report(1, ProcessState.UP);
+        rhythm.beaten(50, 40_000_000_000L);
+
+        assertThat(millis(LeaseTiming.defaults(), 69_999)).isEqualTo(200);
+        assertThat(millis(LeaseTiming.defaults(), 70_000)).isEqualTo(300);
+    }
+
+    @Test
     void aChangeBringsTheHeartbeatBack() {
         report(1, ProcessState.UP);
         report(5000, ProcessState.GONE);

@@ -185,6 +185,7 @@ public final class FakeAgent {
         if (now - dueNanos < 0) {
             return false;
         }
+        reports.beaten((now - dueNanos) / 1_000_000 - HEARTBEAT_MILLIS / 2, now);
         // Half a beat of tolerance: a clock may run slower than the rhythm that asks.
         dueNanos = now + reports.millis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
         return true;

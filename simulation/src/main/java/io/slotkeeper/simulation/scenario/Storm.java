@@ -21,7 +21,7 @@ import java.util.function.Function;
  * Runs a {@link Scenario}.
  *
  * <pre>
- * ready       the cluster has its leases; clients write beside every node, from now on to the end
+ * ready       the cluster has its leases, and now and then a rest; clients write beside every node, from now on to the end
  * storm       the faults of the scenario, each at its time
  * calm        the network is whole, every process but dead nodes runs; where no node of a shard could be promoted, its nodes run too
  * invariant 7 every shard takes writes within {@link Aftermath#WRITABLE_MILLIS}
@@ -31,6 +31,11 @@ import java.util.function.Function;
  */
 public final class Storm {
     private static final long WARM_UP_MILLIS = 350;
+    /** Of so many seeds one begins with a rest. */
+    private static final int RESTING_SEEDS = 32;
+
+    private static final long REST_MILLIS = 31_000;
+    private static final int RESTING_RHYTHM_MILLIS = 6000;
     private static final long WRITE_MICROS = 20_000;
     private static final long GOSSIP_MICROS = 500_000;
     private static final long LEAD_MILLIS = 2000;
@@ -85,7 +90,7 @@ public final class Storm {
      */
     void run() {
         drawClocks();
-        cluster.run(WARM_UP_MILLIS);
+        cluster.run(WARM_UP_MILLIS + restMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);
@@ -100,6 +105,13 @@ public final class Storm {
                 + scenario.faults().stream().mapToLong(Fault::lastsMillis).max().orElse(0) / 2);
         calmDown();
         new Aftermath(cluster).run();
+    }
+
+    /** Leader and agents do less after a rest, and a fault may come at any moment of their longer rhythms. */
+    private long restMillis() {
+        return Math.floorMod(scenario.seed(), RESTING_SEEDS) == RESTING_SEEDS - 1
+                ? REST_MILLIS + random.nextInt(RESTING_RHYTHM_MILLIS)
+                : 0;
     }
 
     private void drawClocks() {

@@ -1,0 +1,77 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Leader and agents do less while nothing happens, and a fault that ends the rest is mended about as soon as any other. */
+class RestScenarioTest {
+    private static final long REST_MILLIS = 40_000;
+
+    @Test
+    void atRestLittleIsDoneAndTheLeaseStaysShort() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        cluster.run(REST_MILLIS);
+        long commits = cluster.effects(Effect.Propose.class).count();
+        long rounds = cluster.effects(Effect.ConfirmLeadership.class).count();
+        long grants = cluster.effects(Effect.Grant.class).count();
+
+        for (int i = 0; i < 600; i++) {
+            cluster.run(100);
+            assertThat(cluster.write("s1", 1)).isTrue();
+        }
+
+        assertThat(cluster.effects(Effect.Propose.class).count() - commits).isBetween(28L, 31L);
+        assertThat(cluster.effects(Effect.Grant.class).count() - grants).isBetween(199L, 201L);
+        assertThat(cluster.effects(Effect.ConfirmLeadership.class).count() - rounds)
+                .isBetween(199L, 261L);
+        assertThat(cluster.consensus().state().maintenance().leaseMillis("s1")).isZero();
+    }
+
+    /** Every moment between two looks of the leader. */
+    static LongStream moments() {
+        return LongStream.range(0, 15).map(step -> 70 * step);
+    }
+
+    @ParameterizedTest
+    @MethodSource("moments")
+    void aCrashIsMendedAsSoon(long moment) {
+        assertThat(failoverMillis(REST_MILLIS + moment, StagedCluster::crash))
+                .isLessThanOrEqualTo(failoverMillis(0, StagedCluster::crash) + 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("moments")
+    void aSilentHostIsReplacedWhenItsLeaseIsOver(long moment) {
+        assertThat(failoverMillis(REST_MILLIS + moment, StagedCluster::isolate))
+                .isLessThanOrEqualTo(failoverMillis(0, StagedCluster::isolate) + 100);
+    }
+
+    @ParameterizedTest
+    @MethodSource("moments")
+    void aHangIsFoundWithTheNextProbe(long moment) {
+        BiConsumer<StagedCluster, FakeAgent> hang = (cluster, agent) -> cluster.hang(agent, true);
+
+        assertThat(failoverMillis(REST_MILLIS + moment, hang)).isLessThanOrEqualTo(failoverMillis(0, hang) + 300);
+    }
+
+    private static long failoverMillis(long restMillis, BiConsumer<StagedCluster, FakeAgent> fault) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.run(restMillis);
+        FakeAgent primary = cluster.primaryOf("s1");
+        long from = cluster.nanos();
+
+        fault.accept(cluster, primary);
+
+        assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(primary), 5000))
+                .isTrue();
+        return (cluster.nanos() - from) / 1_000_000;
+    }
+}
