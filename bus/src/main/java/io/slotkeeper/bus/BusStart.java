@@ -68,7 +68,7 @@ final class BusStart {
         });
     }
 
-    /** Its lines have an event loop of their own: no application, request or map can hold up a report. */
+    /** Its lines share an event loop with the control loop alone: no application, request or map can hold up a report. */
     private ClusterBus coordinator(SeedFinder seeds) throws ExecutionException, InterruptedException {
         Vertx carrier = Vertx.vertx(VertxConfiguration.ofLines());
         try {

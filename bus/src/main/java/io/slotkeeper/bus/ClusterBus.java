@@ -21,6 +21,9 @@ public interface ClusterBus {
     /** Reports, leases, orders and whatever else agents and coordinators tell each other. */
     Lines lines();
 
+    /** Has one event loop, which carries the lines: what runs there hears and says without waiting for another thread. */
+    Vertx carrier();
+
     /** The members now, the one that joined first before the others; this one included once it is one. */
     List<BusMember> members();
 

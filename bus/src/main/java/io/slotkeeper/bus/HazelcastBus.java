@@ -68,6 +68,11 @@ public final class HazelcastBus implements ClusterBus {
     }
 
     @Override
+    public Vertx carrier() {
+        return station.vertx();
+    }
+
+    @Override
     public List<BusMember> members() {
         return membership.members();
     }

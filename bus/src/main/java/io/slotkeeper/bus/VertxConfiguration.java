@@ -6,13 +6,16 @@ import io.vertx.micrometer.MicrometerMetricsOptions;
 
 /** Vert.x's settings: few threads beside a Redis node, some more in a coordinator. Stateless. */
 final class VertxConfiguration {
+    /** It only warns of a thread that is stuck, and each look wakes a process at rest. */
+    private static final long BLOCKED_CHECK_MILLIS = 5000;
+
     private VertxConfiguration() {}
 
     static VertxOptions ofAgent() {
         return small().setWorkerPoolSize(2).setInternalBlockingPoolSize(2);
     }
 
-    /** For lines and nothing else. */
+    /** For lines and the control loop. */
     static VertxOptions ofLines() {
         return small().setWorkerPoolSize(1).setInternalBlockingPoolSize(1);
     }
@@ -23,7 +26,7 @@ final class VertxConfiguration {
 
     /** Nothing here is served from files: no cache directory that a SIGKILL would leave behind. */
     private static VertxOptions withoutFiles() {
-        VertxOptions vertx = new VertxOptions();
+        VertxOptions vertx = new VertxOptions().setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS);
         vertx.getFileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
         return vertx;
     }

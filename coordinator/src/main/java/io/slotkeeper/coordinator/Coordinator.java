@@ -221,12 +221,9 @@ public final class Coordinator {
                 control::leads,
                 new CoordinatorMetrics(registry),
                 control::published);
-        publisher.add(new RedisChannel(vertx, bus.lines(), publisher::current)::published);
+        publisher.add(new RedisChannel(bus.carrier(), bus.lines(), publisher::current)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
-        onStop(() -> {
-            control.stop();
-            return Future.succeededFuture();
-        });
+        onStop(control::stop);
         Notifications notifications =
                 new Notifications(options.notifications(), consensus::state, control::leads, registry);
         onStop(() -> {

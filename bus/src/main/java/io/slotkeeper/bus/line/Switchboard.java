@@ -42,6 +42,8 @@ final class Switchboard implements Lines {
 
     private final Map<String, Watcher> watchers = new HashMap<>();
     private long lastNumber;
+    /** That of the context, once it has run. */
+    private volatile Thread thread;
 
     /** What is served here at one address; nobody waits for what a listener of messages answers. */
     private record Extension(Context context, Function<byte[], Future<byte[]>> answers) {}
@@ -56,6 +58,7 @@ final class Switchboard implements Lines {
     Switchboard(Context context, String process) {
         this.context = context;
         this.process = process;
+        context.runOnContext(v -> thread = Thread.currentThread());
     }
 
     // --- what this process serves -------------------------------------------------------------------------------
@@ -309,8 +312,9 @@ final class Switchboard implements Lines {
         List.copyOf(lines).forEach(Line::tick);
     }
 
+    /** Another context of the same event loop is as good: an order must not wait for the end of the turn in which it is given. */
     private void onContext(Runnable work) {
-        if (Vertx.currentContext() == context) {
+        if (Vertx.currentContext() == context || Thread.currentThread().equals(thread)) {
             work.run();
         } else {
             context.runOnContext(v -> work.run());

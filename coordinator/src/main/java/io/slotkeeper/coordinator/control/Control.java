@@ -48,6 +48,7 @@ public final class Control implements CoordinatorOperations {
     private final OperationEnds ends = new OperationEnds();
     private volatile ClusterState state = ClusterState.initial();
     private volatile ControlVerticle verticle;
+    private volatile Supplier<Future<Void>> undeploy = Future::succeededFuture;
     private ConsensusLog log;
     private boolean busShared = true;
     private LeaderCalls calls;
@@ -99,9 +100,12 @@ public final class Control implements CoordinatorOperations {
                 watch(bus, member.name());
             }
         });
-        return bus.vertx()
-                .deployVerticle(verticle)
+        // What follows the start belongs on the process's event loops.
+        return Future.fromCompletionStage(
+                        bus.carrier().deployVerticle(verticle).toCompletionStage(),
+                        bus.vertx().getOrCreateContext())
                 .onSuccess(deployment -> {
+                    undeploy = () -> bus.carrier().undeploy(deployment);
                     calls.serve(id, this::askHere);
                     liveProgress.serve(id, this::liveProgressHere);
                 })
@@ -120,8 +124,9 @@ public final class Control implements CoordinatorOperations {
     }
 
     /** Takes nothing in any more. To be called before the event bus is closed. */
-    public void stop() {
+    public Future<Void> stop() {
         inbox.close();
+        return undeploy.get();
     }
 
     private void memberLeft(BusMember member) {
@@ -164,7 +169,7 @@ public final class Control implements CoordinatorOperations {
     }
 
     private Future<Optional<LiveProgress>> liveProgressHere() {
-        return overview().map(ClusterOverview::operation);
+        return onLoop(() -> Future.succeededFuture(verticle.progress()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -25,12 +26,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shell around the control loop: feeds it events, one at a time on one event loop, and carries out its effects.
+ * The shell around the control loop: feeds it events, one at a time on the event loop of the lines, and carries out its effects.
  *
  * <pre>
  * agents' reports   ─┐                       ┌─ propose → consensus log
@@ -253,6 +255,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     ClusterOverview overview() {
         announceAll();
         return loop.overview(Clock.now());
+    }
+
+    Optional<LiveProgress> progress() {
+        announceAll();
+        return loop.progress(Clock.now());
     }
 
     /** Asks the control loop. Only on this verticle's context. */

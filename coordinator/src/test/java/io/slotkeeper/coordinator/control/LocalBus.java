@@ -12,6 +12,11 @@ import java.util.function.Consumer;
 /** The bus of a coordinator that meets nobody. */
 record LocalBus(Vertx vertx, Lines lines) implements ClusterBus {
     @Override
+    public Vertx carrier() {
+        return vertx;
+    }
+
+    @Override
     public boolean isEventBusShared() {
         return true;
     }
