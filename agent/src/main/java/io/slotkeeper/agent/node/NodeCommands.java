@@ -15,7 +15,7 @@ public interface NodeCommands {
     Future<List<NodeReply>> run(List<Request> requests);
 
     /**
-     * The same for questions, which may be asked twice, and with nothing of others between them only as a rule: they can be sent and
+     * The same for questions and whatever else may be said twice, and with nothing of others between them only as a rule: they can be sent and
      * answered in one piece, which spares the agent and the node most of the work.
      */
     default Future<List<NodeReply>> ask(List<Request> questions) {

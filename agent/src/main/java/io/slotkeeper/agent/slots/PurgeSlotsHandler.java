@@ -131,7 +131,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                     .compose(waited -> purge(order, holding, until));
         }
         List<Integer> slots = holding.stream().map(Holding::slot).toList();
-        return node.run(marks(order, slots)).compose(marked -> refusal(marked.stream())
+        return node.ask(marks(order, slots)).compose(marked -> refusal(marked.stream())
                 .map(Future::succeededFuture)
                 .orElseGet(() -> nameOwner(order, slots).compose(named -> delete(order, holding, until))));
     }
@@ -170,7 +170,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
             }
         }
         left.addAll(slots.subList(some, slots.size()));
-        return node.run(slots.subList(0, some).stream()
+        return node.ask(slots.subList(0, some).stream()
                         .map(held -> SlotCommands.keys(held.slot(), KEYS_AT_ONCE))
                         .toList())
                 .compose(this::unlink)
@@ -222,7 +222,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                     List<Request> requests = new ArrayList<>();
                     open.stream().forEach(slot -> requests.add(SlotCommands.close(slot)));
                     requests.add(NodeRequests.INFO_REPLICATION);
-                    return node.run(requests);
+                    return node.ask(requests);
                 })
                 .compose(replies ->
                         InfoReply.parse(replies.get(replies.size() - 1).text()).onlineReplicas() > 0

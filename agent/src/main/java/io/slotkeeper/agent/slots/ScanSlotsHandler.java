@@ -114,7 +114,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         }
 
         private void ask(List<Request> requests, Consumer<List<NodeReply>> then) {
-            node.run(requests)
+            node.ask(requests)
                     .onSuccess(replies -> {
                         then.accept(replies);
                         goOn();

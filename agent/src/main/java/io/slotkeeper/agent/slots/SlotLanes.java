@@ -60,7 +60,7 @@ public final class SlotLanes {
             return usual.run(requests(sayings.stream()));
         }
         return usual.ask(QUESTIONS)
-                .compose(replies -> areOfUse(replies) ? sayAtOnce(sayings) : usual.run(requests(sayings.stream())));
+                .compose(replies -> areOfUse(replies) ? sayAtOnce(sayings) : usual.ask(requests(sayings.stream())));
     }
 
     private static boolean areOfUse(List<NodeReply> replies) {
