@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.core.protocol.NodeView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Request;
@@ -24,6 +24,7 @@ final class ShortRejoin {
 
     private static final long LONGEST_WAIT_NANOS = 2_500_000_000L;
     private static final long POLL_MILLIS = 20;
+    private static final Request CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -80,10 +81,11 @@ final class ShortRejoin {
     }
 
     private Future<Void> awaitWritable(long since) {
-        return node.refresh().compose(read -> {
-            boolean writable = node.state().view().filter(NodeView::clusterOk).isPresent();
+        return node.run(CLUSTER_INFO).compose(info -> {
+            boolean writable = !info.isError()
+                    && InfoReply.parse(info.text()).text("cluster_state").equals("ok");
             return writable || System.nanoTime() - since > LONGEST_WAIT_NANOS
-                    ? Future.succeededFuture()
+                    ? node.refresh()
                     : vertx.timer(POLL_MILLIS).compose(tick -> awaitWritable(since));
         });
     }

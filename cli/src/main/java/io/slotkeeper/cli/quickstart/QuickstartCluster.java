@@ -79,11 +79,12 @@ public final class QuickstartCluster implements AutoCloseable {
         prepare();
         // First: a node takes no write in its first two seconds.
         nodes.start();
+        long nodesStartedNanos = System.nanoTime();
         startCoordinators();
         startAgents();
         awaitNodes();
         awaitParts();
-        new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await();
+        new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await(nodesStartedNanos);
         directory.markFormed();
     }
 

@@ -14,6 +14,9 @@ final class Readiness {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 25;
 
+    /** Redis takes no write before; to ask meanwhile would only take the processor from the start. */
+    private static final long FIRST_WRITE_MILLIS = 2000;
+
     private final CoordinatorClient client;
     private final WriteProbe probe;
     private final Narrator narrator;
@@ -28,9 +31,10 @@ final class Readiness {
     /**
      * Blocks until then.
      *
+     * @param nodesStartedNanos when the servers were started
      * @throws CommandFailure with the last thing it waited for, after two minutes or when interrupted
      */
-    void await() {
+    void await(long nodesStartedNanos) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         Optional<String> waitingFor = lookOnce();
         while (waitingFor.isPresent()) {
@@ -41,7 +45,8 @@ final class Readiness {
                         "The cluster is not writable after " + TIMEOUT.toSeconds() + " s: " + waitingFor.get()
                                 + ". The log in the data directory says more; --data-dir DIR keeps it.");
             }
-            pause();
+            long ageMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nodesStartedNanos);
+            pause(Math.max(POLL_MILLIS, FIRST_WRITE_MILLIS - ageMillis));
             waitingFor = lookOnce();
         }
     }
@@ -69,9 +74,9 @@ final class Readiness {
         }
     }
 
-    private static void pause() {
+    private static void pause(long millis) {
         try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while the cluster was starting.", e);

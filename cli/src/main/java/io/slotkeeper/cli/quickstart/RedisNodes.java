@@ -61,7 +61,7 @@ final class RedisNodes implements AutoCloseable {
         servers.forEach(this::run);
         // It ends with the scheduler.
         ScheduledFuture<?> unused =
-                scheduler.scheduleWithFixedDelay(this::noticeEnds, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                scheduler.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -78,6 +78,17 @@ final class RedisNodes implements AutoCloseable {
     public void close() {
         stopping = true;
         servers.parallelStream().forEach(RedisServer::stop);
+    }
+
+    /** A scheduler repeats nothing that has failed once, and says nothing of it. */
+    private void look() {
+        try {
+            noticeEnds();
+        } catch (RuntimeException e) {
+            if (!stopping) {
+                news.accept("the end of a redis-server may have been missed: " + e);
+            }
+        }
     }
 
     /** Tells of those that have ended since the last look, and plans their restart. */
