@@ -44,8 +44,9 @@
     <it.forks>1</it.forks>
     <!-- The same for all other tests. -->
     <unit.forks>1</unit.forks>
-    <!-- Most tests end before the optimising compiler has earned what it costs; the modules that compute override it. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=128m -XX:+UseSerialGC</tests.jvm>
+    <!-- Most tests end before a compiler has earned what it costs; the modules that compute override it. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
+    <tests.jvm>${tests.compiler} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 

@@ -12,7 +12,7 @@
   <description>Pure decisions: slots, slot map, records, detection, analysis, planners, control loop. JDK only.</description>
 
   <properties>
-    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+    <tests.compiler>-XX:+TieredCompilation</tests.compiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-testkit</layer.shared>
-    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+    <tests.compiler>-XX:+TieredCompilation</tests.compiler>
   </properties>
 
   <dependencies>

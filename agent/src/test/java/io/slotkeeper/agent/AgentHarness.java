@@ -218,7 +218,7 @@ final class AgentHarness implements AutoCloseable {
     Heard await(int index, Predicate<AgentReport> condition) {
         return Awaitility.await()
                 .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(2))
+                .pollInterval((count, previous) -> Duration.ofMillis(Math.min(20, 1L + count)))
                 .until(() -> newest(index).orElse(null), h -> h != null && condition.test(h.report()));
     }
 
@@ -239,7 +239,7 @@ final class AgentHarness implements AutoCloseable {
         Order order = new Order.Promote(slots, 0, harmlessRun, LeaseTiming.defaults());
         return Awaitility.await()
                 .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(5))
+                .pollInterval((count, previous) -> Duration.ofMillis(Math.min(50, 5L * count)))
                 .until(() -> order(index, order), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
     }
 

@@ -24,11 +24,12 @@ public final class SlotkeeperJvm {
 
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
-    /** Those of every command. The compiler's first tier only and hardly a warm-up, since many JVMs start at once on few cores. */
+    /** Those of every command. The compiler's first tier only, and late, and hardly a warm-up, since many JVMs start at once on few cores. */
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:CICompilerCount=1",
+            "-XX:CompileThresholdScaling=4",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xshare:auto",
@@ -39,6 +40,7 @@ public final class SlotkeeperJvm {
             "-Dslotkeeper.warm-up-rounds=3",
             "-Dvertx.disableDnsResolver=true",
             "-Dio.netty.jfr.enabled=false",
+            "-Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/java.nio=ALL-UNNAMED",

@@ -5,15 +5,18 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.pollinterval.PollInterval;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Waits for a condition and says what was there instead when it does not come. */
 final class Await {
-    private static final Duration POLL = Duration.ofMillis(20);
+    /** More rarely the longer it takes: each question takes the processor from those who are waited for. */
+    private static final PollInterval POLL = (count, previous) -> Duration.ofMillis(Math.min(150, 10 + 10L * count));
 
     private Await() {}
 
@@ -65,9 +68,9 @@ final class Await {
 
     /** Lets time pass since a moment of {@link System#nanoTime}: that is all that is wanted of it. */
     static void pass(long sinceNanos, Duration time) {
-        until(
-                time.plusSeconds(30),
-                () -> "the passing of " + time,
-                () -> System.nanoTime() - sinceNanos > time.toNanos());
+        long end = sinceNanos + time.toNanos();
+        for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
     }
 }

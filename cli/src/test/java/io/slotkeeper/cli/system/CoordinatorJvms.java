@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
@@ -22,6 +23,9 @@ final class CoordinatorJvms implements AutoCloseable {
     private final Path data;
     private final Map<String, Ports> ports = new TreeMap<>();
     private final Map<String, JavaProcess> jvms = new TreeMap<>();
+    /** By their base addresses; each has threads and connections of its own. */
+    private final Map<String, Rest> alone = new ConcurrentHashMap<>();
+
     private Rest rest;
 
     /** Where one coordinator listens. */
@@ -194,7 +198,7 @@ final class CoordinatorJvms implements AutoCloseable {
 
     /** One coordinator alone. */
     Rest rest(String id) {
-        return new Rest(List.of(ports.get(id).base()));
+        return alone.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
     }
 
     /** Base addresses of their REST interfaces. */

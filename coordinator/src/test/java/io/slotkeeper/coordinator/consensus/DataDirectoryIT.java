@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,16 +69,22 @@ class DataDirectoryIT {
         byte[] sound = Files.readAllBytes(segment);
         int end = soundEnd(segment);
         for (int position = 0; position < end; position++) {
-            byte[] flipped = sound.clone();
-            flipped[position] ^= (byte) (1 << (position % 8));
-            Files.write(segment, flipped);
+            overwrite(segment, position, sound[position] ^ (1 << (position % 8)));
             assertThatThrownBy(() -> DataDirectory.open(group.options("c1"), LogGroup.FORMED)
                             .close())
                     .as("byte %d flipped", position)
                     .isInstanceOf(DataDirectoryException.class);
+            overwrite(segment, position, sound[position]);
         }
-        Files.write(segment, sound);
+        assertThat(segment).hasBinaryContent(sound);
         assertRecovers();
+    }
+
+    private static void overwrite(Path file, int position, int value) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(position);
+            bytes.write(value);
+        }
     }
 
     @Test
