@@ -107,6 +107,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- All that lies there is shipped, also what an earlier build has left of a former dependency. -->
+            <id>no-former-libraries</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/libraries"/>
+                <delete dir="${project.build.directory}/kubernetes"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>packages</id>
             <phase>package</phase>
             <goals>

@@ -15,9 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLParameters;
 
 /**
  * Asks the coordinators over REST, one after the other until one answers. Reads are tried at every one. A change is
@@ -41,7 +39,7 @@ public final class CoordinatorClient {
 
     /** The same, for coordinators that want a token or speak TLS. */
     public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
-        this(coordinators, access, connections(coordinators, access));
+        this(coordinators, access, connections(access));
     }
 
     private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http) {
@@ -50,22 +48,11 @@ public final class CoordinatorClient {
         this.http = http;
     }
 
-    private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
+    private static HttpClient connections(ClientAccess access) {
         HttpClient.Builder http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        if (coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()))) {
-            http.sslContext(new NoTls()).sslParameters(new SSLParameters());
-        } else {
-            access.trust().ifPresent(http::sslContext);
-        }
+        access.trust().ifPresent(http::sslContext);
         return http.build();
-    }
-
-    /** Never used. Without it the JDK's client loads all ciphers and authorities, which takes a tenth of a second. */
-    private static final class NoTls extends SSLContext {
-        NoTls() {
-            super(null, null, "none");
-        }
     }
 
     /** One client for each coordinator, which asks no other. */
