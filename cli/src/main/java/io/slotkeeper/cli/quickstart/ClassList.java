@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 record ClassList(List<String> lines) {
     private static final String OPTION = "-XX:DumpLoadedClassList=";
 
-    /** What only the other parts of a rehearsal load: agents, and the command with its clients. */
+    /** What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS. */
     private static final Pattern OF_NO_COORDINATOR = Pattern.compile("(@lambda-proxy )?("
             + "io/slotkeeper/(agent|testkit|cli/client|cli/quickstart)"
-            + "|java/net/http|jdk/internal/net/http)/.*");
+            + "|java/net/http|jdk/internal/net/http"
+            + "|javax/crypto|com/sun/crypto|sun/security/(ssl|x509|ec|rsa|pkcs12))/.*");
 
     /** The start of a command line: a JVM like this one, which lists its classes in that file. */
     static List<String> listingJvm(Path file) {

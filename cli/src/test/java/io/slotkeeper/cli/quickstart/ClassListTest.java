@@ -1,0 +1,25 @@
+package io.slotkeeper.cli.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClassListTest {
+    @Test
+    void coordinatorsGetNothingOfAgentsAndClientsNorTheirLambdas() {
+        ClassList rehearsed = new ClassList(List.of(
+                "java/lang/Object id: 0",
+                "io/slotkeeper/agent/Agent id: 1",
+                "@lambda-proxy io/slotkeeper/agent/Agent run ()Ljava/lang/Runnable; ()V",
+                "jdk/internal/net/http/HttpClientImpl id: 2",
+                "io/slotkeeper/coordinator/Coordinator id: 3",
+                "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V"));
+
+        assertThat(rehearsed.ofCoordinators().lines())
+                .containsExactly(
+                        "java/lang/Object id: 0",
+                        "io/slotkeeper/coordinator/Coordinator id: 3",
+                        "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V");
+    }
+}
