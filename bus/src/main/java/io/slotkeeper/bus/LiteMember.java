@@ -27,8 +27,8 @@ final class LiteMember {
     private static final Logger LOG = LoggerFactory.getLogger(LiteMember.class);
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** While a coordinator is a member too; whoever leaves ends it. */
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** While a coordinator is a member too; whoever comes or leaves ends it. */
+    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final BusOptions options;
     private final MemberWatch membership;
@@ -51,6 +51,7 @@ final class LiteMember {
     static LiteMember begin(BusOptions options, MemberWatch membership) {
         LiteMember member = new LiteMember(options, membership);
         membership.onLeft(gone -> LockSupport.unpark(member.thread));
+        membership.onJoined(come -> LockSupport.unpark(member.thread));
         member.thread.setDaemon(true);
         member.thread.start();
         return member;

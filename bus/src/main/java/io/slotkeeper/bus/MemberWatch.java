@@ -30,6 +30,10 @@ final class MemberWatch implements MembershipListener {
     private Map<UUID, BusMember> known = new HashMap<>();
 
     private volatile Optional<Cluster> cluster = Optional.empty();
+    private volatile KnownLines knownLines = new KnownLines(Set.of(), Set.of());
+
+    /** They are asked for all the time, and a large cluster has a thousand members. */
+    private record KnownLines(Set<Member> members, Set<SocketAddress> lines) {}
 
     /** Tells of this member's cluster from now on. */
     void follow(HazelcastInstance hazelcast) {
@@ -59,12 +63,22 @@ final class MemberWatch implements MembershipListener {
 
     /** Where the coordinators among the members take lines. */
     Set<SocketAddress> lines() {
-        return current().stream()
+        Set<Member> members = current();
+        KnownLines last = knownLines;
+        if (!last.members().equals(members)) {
+            last = new KnownLines(members, linesOf(members));
+            knownLines = last;
+        }
+        return last.lines();
+    }
+
+    private static Set<SocketAddress> linesOf(Set<Member> members) {
+        return members.stream()
                 .map(member -> member.getAttribute(AddressNames.MEMBER_LINES))
                 .filter(Objects::nonNull)
                 .map(HostAddress::parse)
                 .map(lines -> SocketAddress.inetSocketAddress(lines.getPort(), lines.getHostString()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Where the coordinators among the members are, as seeds name them. */
