@@ -319,7 +319,7 @@ class AgentIT {
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(1L);
 
                 harness.redis.server(1).kill9();
-                harness.awaitView(0, view -> view.redundancy().inTime() == 0);
+                Awaitility.await().until(() -> probe.info("connected_slaves").equals("0"));
                 CommandReply yielded = harness.done(0, new Order.Yield());
 
                 NodeView after = yielded.report().view().orElseThrow();

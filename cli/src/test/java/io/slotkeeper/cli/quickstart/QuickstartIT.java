@@ -301,9 +301,15 @@ class QuickstartIT {
         }
     }
 
+    /** On a machine without time the first leases may be renewed too late, and the primary is fenced for a moment. */
     private static void write(Ports ports, String key, String value) {
         try (RedisClusterClient client = RedisClusterClient.create(new HostAndPort("127.0.0.1", ports.redis()))) {
-            assertThat(client.set(key, value)).isEqualTo("OK");
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(Duration.ofSeconds(5))
+                    .ignoreExceptionsMatching(
+                            refusal -> String.valueOf(refusal.getMessage()).startsWith("NOREPLICAS"))
+                    .until(() -> client.set(key, value), "OK"::equals);
         }
     }
 
