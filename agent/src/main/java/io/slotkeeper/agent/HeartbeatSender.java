@@ -8,6 +8,7 @@ import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.detect.ReportRhythm;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 
@@ -75,7 +76,12 @@ final class HeartbeatSender {
     }
 
     private void beat() {
-        node.tick().onComplete(done -> {
+        Future<Void> answered = node.tick();
+        reports.patienceMillis(System.nanoTime()).ifPresent(millis -> {
+            long timer = vertx.setTimer(millis, unanswered -> report());
+            answered.onComplete(done -> vertx.cancelTimer(timer));
+        });
+        answered.onComplete(done -> {
             report();
             long lateMillis = rhythm.map(Rhythm::lateMillis).orElse(0L);
             reports.beaten(lateMillis, System.nanoTime());

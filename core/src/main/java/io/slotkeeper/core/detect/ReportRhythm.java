@@ -3,6 +3,7 @@ package io.slotkeeper.core.detect;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * How soon an agent looks at its node again and reports: every heartbeat while something changes, more rarely once nothing has for a while.
@@ -57,6 +58,18 @@ public final class ReportRhythm {
     }
 
     /**
+     * For how many milliseconds the report of a beat may wait for the node's answer; empty: until the next beat. At rest that one comes too late
+     * for the lease, and a node that is busy for a moment would make it longer.
+     */
+    public OptionalLong patienceMillis(long now) {
+        return isAtRest(now) ? OptionalLong.of(LATE_MILLIS) : OptionalLong.empty();
+    }
+
+    private boolean isAtRest(long now) {
+        return last.isPresent() && now - disturbedNanos >= AT_REST_AFTER_MILLIS * NANOS_PER_MILLI;
+    }
+
+    /**
      * Milliseconds from one report to the next.
      *
      * @param lease the timing that the agent counts with
@@ -66,9 +79,8 @@ public final class ReportRhythm {
         if (last.isEmpty() || now - changedNanos < CALM_AFTER_MILLIS * NANOS_PER_MILLI) {
             return heartbeatMillis;
         }
-        boolean atRest = now - disturbedNanos >= AT_REST_AFTER_MILLIS * NANOS_PER_MILLI;
         long room = (lease.leaseMillis() - lease.askBeforeMillis())
-                / (atRest ? REPORTS_PER_LEASE_AT_REST : REPORTS_PER_LEASE);
+                / (isAtRest(now) ? REPORTS_PER_LEASE_AT_REST : REPORTS_PER_LEASE);
         return Math.max(heartbeatMillis, Math.min(LONGEST_MILLIS, room));
     }
 }

@@ -29,6 +29,14 @@ class ReportRhythmTest {
     }
 
     @Test
+    void onlyThenAReportDoesNotWaitLongForTheNode() {
+        report(1, ProcessState.UP);
+
+        assertThat(rhythm.patienceMillis(30_000_000_000L)).isEmpty();
+        assertThat(rhythm.patienceMillis(30_001_000_000L)).hasValue(50);
+    }
+
+    @Test
     void notOnAMachineThatLetsBeatsWait() {
         report(1, ProcessState.UP);
         rhythm.beaten(50, 40_000_000_000L);
