@@ -41,6 +41,7 @@ public final class CoordinatorGroup implements Admission {
     private static final long ASK_MILLIS = 500;
     private static final long CHANGE_MILLIS = 20_000;
     private static final byte[] NOTHING = {};
+    private static final long LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Membership finds a dead process within this time, even when its host vanished. */
     private static final long NAMESAKE_NANOS = TimeUnit.SECONDS.toNanos(12);
@@ -114,6 +115,7 @@ public final class CoordinatorGroup implements Admission {
                     + " holds its log; start it without --replace");
         }
         serve();
+        awaitLines();
         while (true) {
             Map<String, Introduction> others = others();
             Introduction self = introduction(peers, new TreeMap<>());
@@ -146,6 +148,21 @@ public final class CoordinatorGroup implements Admission {
             }
             pause();
         }
+    }
+
+    /** Membership is quicker than the lines, and one that has moved and hears nobody would take itself for a member. */
+    private void awaitLines() {
+        long deadline = System.nanoTime() + LINES_NANOS;
+        while (standing == Standing.MEMBER && System.nanoTime() - deadline < 0 && !areAllAnswering()) {
+            pause();
+        }
+    }
+
+    private boolean areAllAnswering() {
+        return bus.members().stream()
+                .filter(member -> member.role() == BusMember.Role.COORDINATOR
+                        && !member.name().equals(id))
+                .allMatch(member -> await(ask(member.name())).isPresent());
     }
 
     private void take(Candidate candidate) {
