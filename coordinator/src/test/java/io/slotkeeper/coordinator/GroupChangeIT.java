@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.core.Hazelcast;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
@@ -135,8 +136,12 @@ class GroupChangeIT {
         });
     }
 
+    /** Unlike a process, one in this JVM can be back before the others have missed it, which Hazelcast does not always get over. */
     private void stop(String id) {
         running.remove(id).stop().toCompletionStage().toCompletableFuture().join();
+        Awaitility.await().atMost(SOON).until(() -> Hazelcast.getAllHazelcastInstances().stream()
+                .flatMap(other -> other.getCluster().getMembers().stream())
+                .noneMatch(member -> member.getAddress().getPort() == seeds.get(id)));
     }
 
     private static String add(String id, String address) {

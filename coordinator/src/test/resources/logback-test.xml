@@ -1,0 +1,8 @@
+<configuration>
+  <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} %msg%n</pattern></encoder>
+  </appender>
+  <logger name="com.hazelcast" level="WARN"/>
+  <logger name="io.vertx.core.eventbus.impl.clustered" level="ERROR"/>
+  <root level="INFO"><appender-ref ref="OUT"/></root>
+</configuration>
