@@ -514,6 +514,8 @@
                 <ignoredNonTestScopedDependencies>
                   <!-- Comes with the agent, which needs it at run time; the tests of the command line name it, too. -->
                   <ignoredNonTestScopedDependency>io.vertx:vertx-redis-client</ignoredNonTestScopedDependency>
+                  <!-- Comes with the bus; a test of the coordinator looks at its members. -->
+                  <ignoredNonTestScopedDependency>com.hazelcast:hazelcast</ignoredNonTestScopedDependency>
                   <!-- Comes with the Kubernetes client, which elects the operator's leader with it; tests look at the lease. -->
                   <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-coordination</ignoredNonTestScopedDependency>
                 </ignoredNonTestScopedDependencies>
