@@ -13,8 +13,8 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 
 /**
- * Sends reports to all coordinators: in the rhythm, after the probe of that beat was answered or found unanswered, and
- * at once when something changed that a decision could hang on. All on the agent's event loop.
+ * Sends reports to all coordinators: in the rhythm, after the probe of that beat was answered or found unanswered (at rest
+ * after a short wait), and at once when something changed that a decision could hang on. All on the agent's event loop.
  */
 final class HeartbeatSender {
     private final Vertx vertx;

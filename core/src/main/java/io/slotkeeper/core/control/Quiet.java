@@ -7,7 +7,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
 
 /**
- * Whether a leader may leave the cluster alone for a tick. While nothing happens, to find that out ten times a second would be most of its work.
+ * Whether a leader may leave the cluster alone for a tick. While nothing happens, to find that out ten times a second would be a large part of its work.
  *
  * <pre>
  * a report with news, a record, a request                     not quiet for {@link #AFTER_MILLIS}
@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.NodeRole;
  * quiet                                                       the cluster is looked at every {@link #LOOK_MILLIS}
  * </pre>
  *
- * So only what has waited for seconds can come late, by less than that. Belongs to one leadership.
+ * So only what has waited for seconds can come late, by the time between two looks. Belongs to one leadership.
  */
 final class Quiet {
     static final long AFTER_MILLIS = 5000;

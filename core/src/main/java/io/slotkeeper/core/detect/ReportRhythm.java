@@ -8,7 +8,8 @@ import java.util.OptionalLong;
 /**
  * How soon an agent looks at its node again and reports: every heartbeat while something changes, more rarely once nothing has for a while.
  * Three reports still reach the leader before the agent would ask for endorsements, so where leases are long because processors are
- * scarce, agents ask for less of them. On a machine that has had time for half a minute, two do. Reads no clock, does no I/O; belongs to one agent.
+ * scarce, agents ask for less of them. At rest, when for half a minute nothing has changed and no beat was late, two reports
+ * are enough. Reads no clock, does no I/O; belongs to one agent.
  */
 public final class ReportRhythm {
     /** Nothing must have changed for so long. */
