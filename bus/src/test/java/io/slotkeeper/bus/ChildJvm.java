@@ -86,7 +86,8 @@ final class ChildJvm implements AutoCloseable {
 
     /** SIGKILL; returns when the process is gone. */
     void kill() {
-        process.destroyForcibly();
+        // Process.destroyForcibly() would close the output under its reader, whose exception fails any wait of a test.
+        process.toHandle().destroyForcibly();
         Awaitility.await().until(() -> !process.isAlive());
     }
 
