@@ -30,6 +30,8 @@ public record AgentReport(
         Guarding guarding,
         @EarlyOptional Optional<NodeView> view) {
     private static final int FORMAT = 1;
+    /** A question that is younger has just gone out, for example because the leader asked for a report between two beats. */
+    private static final long NOTABLE_SILENCE_MICROS = 20_000;
 
     public AgentReport {
         Objects.requireNonNull(identity);
@@ -51,8 +53,8 @@ public record AgentReport(
     public boolean repeats(AgentReport earlier) {
         return process == ProcessState.UP
                 && earlier.process == ProcessState.UP
-                && silentMicros == 0
-                && earlier.silentMicros == 0
+                && silentMicros < NOTABLE_SILENCE_MICROS
+                && earlier.silentMicros < NOTABLE_SILENCE_MICROS
                 && problem == earlier.problem
                 && identity.equals(earlier.identity)
                 && guarding.equals(earlier.guarding)

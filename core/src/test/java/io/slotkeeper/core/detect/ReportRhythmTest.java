@@ -3,6 +3,7 @@ package io.slotkeeper.core.detect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,24 @@ class ReportRhythmTest {
         assertThat(millis(LeaseTiming.defaults(), 6000)).isEqualTo(100);
     }
 
+    /** The leader's order to report may meet a beat, again and again: it comes more often while it takes that for news. */
+    @Test
+    void aQuestionThatHasJustGoneOutIsNoChange() {
+        report(1, ProcessState.UP);
+        reportUnanswered(40_000, 700);
+        report(40_300, ProcessState.UP);
+
+        assertThat(millis(LeaseTiming.defaults(), 40_400)).isEqualTo(300);
+    }
+
+    @Test
+    void oneThatAReportHasWaitedForInVainIs() {
+        report(1, ProcessState.UP);
+        reportUnanswered(40_000, 1000 * rhythm.patienceMillis(40_000_000_000L).orElseThrow());
+
+        assertThat(millis(LeaseTiming.defaults(), 40_100)).isEqualTo(100);
+    }
+
     /** Nobody has to hurry for a node that is down, but its return must be told soon. */
     @Test
     void aNodeThatIsNotUpIsNeverAtRest() {
@@ -73,6 +92,20 @@ class ReportRhythmTest {
 
     private long millis(LeaseTiming lease, long nowMillis) {
         return rhythm.millis(lease, nowMillis * 1_000_000);
+    }
+
+    private void reportUnanswered(long atMillis, long silentMicros) {
+        AgentReport up = Samples.report(1, "i1", atMillis, ProcessState.UP, Samples.primaryView(1));
+        rhythm.reported(new AgentReport(
+                up.identity(),
+                up.sequence(),
+                up.sentNanos(),
+                up.process(),
+                0,
+                silentMicros,
+                up.problem(),
+                up.guarding(),
+                up.view()));
     }
 
     private void report(long atMillis, ProcessState process) {
