@@ -73,9 +73,10 @@ public final class QuickstartCluster implements AutoCloseable {
     /**
      * Starts everything and waits until it is writable.
      *
+     * @return the version of the slot map then
      * @throws io.slotkeeper.cli.CommandFailure if something is in the way; close afterwards
      */
-    void start() {
+    long start() {
         prepare();
         // First: a node takes no write in its first two seconds.
         nodes.start();
@@ -84,8 +85,10 @@ public final class QuickstartCluster implements AutoCloseable {
         startAgents();
         awaitNodes();
         awaitParts();
-        new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await(nodesStartedNanos);
+        long version =
+                new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await(nodesStartedNanos);
         directory.markFormed();
+        return version;
     }
 
     /** Tells of nodes that have ended, now and not with the next look. Only after the start; from any thread. */

@@ -2,12 +2,12 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StopSignal;
 import io.slotkeeper.testkit.RedisProcessException;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -36,14 +36,11 @@ final class QuickstartSession {
         Thread closer = new Thread(cluster::close, "quickstart-close");
         Runtime.getRuntime().addShutdownHook(closer);
         try {
-            if (started(signal)) {
-                // Whoever reads READY may kill a node before the stream is open.
-                long version = Json.parse(cluster.client().get("/v1/slots"))
-                        .path("version")
-                        .asLong();
+            started(signal).ifPresent(version -> {
                 announce();
+                // Whoever reads READY may kill a node before the stream is open.
                 show(version, signal);
-            }
+            });
             narrator.tell("stopping");
         } finally {
             cluster.close();
@@ -56,21 +53,24 @@ final class QuickstartSession {
         return signal.await();
     }
 
-    /** Starts on a thread of its own, so that a signal can interrupt it; false when one came. */
-    private boolean started(StopSignal signal) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
+    /**
+     * Starts on a thread of its own, so that a signal can interrupt it.
+     *
+     * @return the version of the slot map in the end; empty when a signal came
+     */
+    private OptionalLong started(StopSignal signal) {
+        CompletableFuture<Long> done = new CompletableFuture<>();
         Thread starter = new Thread(() -> start(done), "quickstart-start");
         starter.start();
-        CompletableFuture.anyOf(done.handle((nothing, failure) -> true), signal.received())
+        CompletableFuture.anyOf(done.handle((version, failure) -> true), signal.received())
                 .join();
         if (signal.isStopped()) {
             starter.interrupt();
-            done.handle((nothing, failure) -> true).join();
-            return false;
+            done.handle((version, failure) -> true).join();
+            return OptionalLong.empty();
         }
         try {
-            done.join();
-            return true;
+            return OptionalLong.of(done.join());
         } catch (CompletionException e) {
             if (e.getCause() instanceof CommandFailure known) {
                 throw known;
@@ -80,10 +80,9 @@ final class QuickstartSession {
     }
 
     // The failure is passed on whatever it is: this is the end of a thread.
-    private void start(CompletableFuture<Void> done) {
+    private void start(CompletableFuture<Long> done) {
         try {
-            cluster.start();
-            done.complete(null);
+            done.complete(cluster.start());
         } catch (RedisProcessException e) {
             done.completeExceptionally(new CommandFailure(ExitCode.FAILED, e.getMessage(), e));
         } catch (RuntimeException | Error e) {

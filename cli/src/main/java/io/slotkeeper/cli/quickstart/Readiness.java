@@ -21,6 +21,7 @@ final class Readiness {
     private final WriteProbe probe;
     private final Narrator narrator;
     private String told = "";
+    private long version;
 
     Readiness(CoordinatorClient client, WriteProbe probe, Narrator narrator) {
         this.client = client;
@@ -32,10 +33,12 @@ final class Readiness {
      * Blocks until then.
      *
      * @param nodesStartedNanos when the servers were started
+     * @return the version of the slot map whose shards took the writes
      * @throws CommandFailure with the last thing it waited for, after two minutes or when interrupted
      */
-    void await(long nodesStartedNanos) {
+    long await(long nodesStartedNanos) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        WriteProbe.prepare();
         Optional<String> waitingFor = lookOnce();
         while (waitingFor.isPresent()) {
             tell(waitingFor.get());
@@ -49,6 +52,7 @@ final class Readiness {
             pause(Math.max(POLL_MILLIS, FIRST_WRITE_MILLIS - ageMillis));
             waitingFor = lookOnce();
         }
+        return version;
     }
 
     /** What is missing; empty when all is well. */
@@ -58,7 +62,9 @@ final class Readiness {
             if (!status.path("ready").asBoolean()) {
                 return Optional.of(Json.text(status.path("phase")) + ": " + Json.text(status.path("text")));
             }
-            return probe.firstFailure(Json.parse(client.get("/v1/slots")));
+            JsonNode slotMap = Json.parse(client.get("/v1/slots"));
+            version = slotMap.path("version").asLong();
+            return probe.firstFailure(slotMap);
         } catch (CommandFailure e) {
             if (e.exitCode() == ExitCode.INTERRUPTED) {
                 throw e;

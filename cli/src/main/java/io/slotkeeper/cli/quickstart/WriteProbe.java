@@ -17,6 +17,15 @@ final class WriteProbe {
         this.password = password;
     }
 
+    /** Has the keys for all slots found now: it takes some tens of milliseconds, which are free while the nodes take no write. */
+    static void prepare() {
+        keyIn(0);
+    }
+
+    private static String keyIn(int slot) {
+        return "slotkeeper:probe:{" + HashTags.forSlot(slot) + "}";
+    }
+
     /**
      * Tries every shard of a slot map.
      *
@@ -32,8 +41,7 @@ final class WriteProbe {
 
     private Optional<String> write(JsonNode shard) {
         JsonNode primary = shard.path("primary");
-        int slot = shard.path("slots").path(0).path(0).asInt();
-        String key = "slotkeeper:probe:{" + HashTags.forSlot(slot) + "}";
+        String key = keyIn(shard.path("slots").path(0).path(0).asInt());
         HostAndPort address = new HostAndPort(
                 primary.path("host").asText(), primary.path("port").asInt());
         try (RedisProbe probe = new RedisProbe(address, password)) {
