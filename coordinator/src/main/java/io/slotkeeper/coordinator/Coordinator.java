@@ -115,15 +115,15 @@ public final class Coordinator {
         // Beside it, since it waits for others most of the time; not later, when it may lead and leases need the
         // processor.
         boolean later = warmsUpLater();
-        Future<Integer> rehearsing = rehearse(later ? 1 : 1 + rehearsedRounds());
+        int rounds = options.control().warmUpRounds();
+        Future<Integer> rehearsing = rehearse(later ? 1 : 1 + rounds);
         Future<ClusterBus> ready = Future.join(joining, rehearsing)
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
                 .onSuccess(this::guard)
                 .map(v -> joining.result());
         Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
         if (later) {
-            started.onSuccess(
-                    v -> rehearse(rehearsedRounds()).onFailure(failure -> LOG.warn("The warm-up failed.", failure)));
+            started.onSuccess(v -> rehearse(rounds).onFailure(failure -> LOG.warn("The warm-up failed.", failure)));
         }
         return started;
     }
@@ -137,11 +137,6 @@ public final class Coordinator {
 
     private static Future<Integer> rehearse(int rounds) {
         return Blocking.call("rehearse", () -> Rehearsal.play(rounds));
-    }
-
-    /** The JVM compiles a method when it has been called 256 times, and later while it has much else to compile, as now. */
-    private int rehearsedRounds() {
-        return options.control().warmUpRounds() * 4 / 3;
     }
 
     private void follow(ClusterIdentity identity) {

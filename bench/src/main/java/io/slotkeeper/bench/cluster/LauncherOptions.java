@@ -30,7 +30,9 @@ final class LauncherOptions {
             "-XX:NewSize=4m",
             "-XX:MaxNewSize=16m",
             "-XX:NewRatio=8",
-            "-Xmx768m");
+            "-Xmx768m",
+            "-XX:Tier3LoadFeedback=100000",
+            "-XX:TieredCompileTaskTimeout=60000");
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -38,7 +40,9 @@ final class LauncherOptions {
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xmn32m",
-            "-Xmx1g");
+            "-Xmx1g",
+            "-XX:Tier3LoadFeedback=100000",
+            "-XX:TieredCompileTaskTimeout=60000");
 
     /** The environment of agents and coordinators. */
     static final Map<String, String> MALLOC = Map.of(

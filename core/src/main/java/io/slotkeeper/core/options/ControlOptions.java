@@ -26,6 +26,9 @@ public record ControlOptions(
         boolean adopt,
         int warmUpRounds,
         MigrationOptions migration) {
+    /** The JVM compiles a method when it has been called 256 times. */
+    private static final int WARM_UP_ROUNDS = 260;
+
     public ControlOptions {
         if (warmUpRounds < 0 || warmUpRounds > 10_000) {
             throw new IllegalArgumentException("warm-up-rounds is " + warmUpRounds + "; it must be 0 to 10000");
@@ -41,7 +44,7 @@ public record ControlOptions(
                 LeaseTiming.defaults(),
                 Policies.DEFAULTS,
                 false,
-                300,
+                WARM_UP_ROUNDS,
                 MigrationOptions.DEFAULTS);
     }
 
