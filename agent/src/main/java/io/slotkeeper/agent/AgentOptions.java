@@ -130,6 +130,11 @@ public record AgentOptions(
                 name, redis, announce, outside, zone, credentials, tls, timing, serving.withHealthPort(other), drills);
     }
 
+    /** A copy with another rhythm. */
+    public AgentOptions withTiming(AgentTiming other) {
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, serving, drills);
+    }
+
     /** A copy that takes part in drills. */
     public AgentOptions withDrills(DrillPermission other) {
         return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, serving, other);

@@ -5,16 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.testkit.Ballast;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What servers show after a crash is not always what has happened; {@code bench compare} has found these. */
+/** What servers show after a crash is not always what has happened. */
 class MisleadingServerIT {
     static Stream<RedisBinary> binaries() {
         return Stream.of(RedisBinary.find(), RedisBinary.embedded());
@@ -47,6 +54,47 @@ class MisleadingServerIT {
             } finally {
                 child.destroyForcibly();
             }
+        }
+    }
+
+    /** The kernel frees the memory first. On a busy machine agent or test may not be run in that time, so there are several attempts. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
+    void aLargeServerIsGoneWhileItsPortStillTakesConnections() {
+        assertThat(IntStream.range(0, 8).anyMatch(attempt -> isGoneBeforeItsPortCloses()))
+                .isTrue();
+    }
+
+    private static boolean isGoneBeforeItsPortCloses() {
+        try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
+            AgentTiming usual = AgentTiming.defaults();
+            harness.startAgent(harness.options(0)
+                    .withTiming(new AgentTiming(
+                            Duration.ofMillis(5),
+                            usual.reconnect(),
+                            usual.retry(),
+                            usual.connectTimeout(),
+                            usual.hangAfter(),
+                            usual.busyAfter(),
+                            usual.answerTimeout())));
+            harness.await(0, report -> report.guarding().canKill());
+            RedisServer server = harness.redis.server(0);
+            Ballast ballast = Ballast.on(server.address(), 1024);
+            try (ballast) {
+                ProcessHandle.of(server.pid()).orElseThrow().destroyForcibly();
+                await().pollDelay(Duration.ZERO)
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> harness.last(0).process() == ProcessState.GONE);
+                return takesConnections(server);
+            }
+        }
+    }
+
+    private static boolean takesConnections(RedisServer server) {
+        try (Socket socket = new Socket(server.address().getHost(), server.port())) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
         }
     }
 

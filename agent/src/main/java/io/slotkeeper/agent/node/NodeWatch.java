@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.agent.process.Life;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeView;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * event                                              process
  * connection refused                                 GONE
  * connection breaks, or fails otherwise              UNKNOWN
+ * a probe is open and the process is ending          GONE
  * a probe is open and the process has ended          as if the connection broke
  * probe answered                                     UP, or LOADING when the node says so
  * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
@@ -63,6 +65,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final NodeProbe probe;
     private final FencedCopies fencedCopies = new FencedCopies(this);
     private final NodeProcess osProcess;
+    private final EndWatch end;
     private final Listener listener;
     private final Deque<Long> openProbes = new ArrayDeque<>();
     private final Silence silence;
@@ -94,6 +97,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.probe = new NodeProbe(settings);
         this.osProcess = new NodeProcess(vertx, options.timing());
+        this.end = new EndWatch(vertx, osProcess, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
@@ -111,6 +115,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public NodeState state() {
         long now = System.nanoTime();
         long silent = silentNanos(now);
+        if (end.isEnding(now)) {
+            return new NodeState(ProcessState.GONE, Math.max(1, silent / 1000), silent / 1000, problem, view);
+        }
         boolean hangs = silent >= timing.hangAfter().toNanos();
         return new NodeState(
                 hangs ? judge(silent, now) : process,
@@ -161,7 +168,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long now = System.nanoTime();
         silence.awake(now);
         if (!openProbes.isEmpty()) {
-            leaveIfOrphaned();
+            end.look();
             replaceIfDead(now);
             watchProcess(now);
             return Future.succeededFuture();
@@ -172,6 +179,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             return Future.succeededFuture();
         }
         Future<Void> done = greeted && problem == NodeProblem.NONE ? ask(depth(now)) : greet();
+        end.expect(done);
         // A lost connection is told by broken(); the next report says it.
         return done.otherwiseEmpty();
     }
@@ -247,6 +255,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public void broken() {
+        end.disconnected();
         process = ProcessState.UNKNOWN;
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
@@ -292,6 +301,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return timed(requests, connection::run).map(replies -> {
             greeted = take(replies.subList(skip, replies.size())).complete();
             probe.introduction().ifPresent(osProcess::introduced);
+            view.filter(fresh -> greeted).map(NodeView::runId).ifPresent(end::greeted);
             holdBackFullSyncs();
             return null;
         });
@@ -369,15 +379,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return since == 0 ? 0 : silence.nanos(since, now);
     }
 
-    /** A server that dies while it saves or sends a copy leaves its connections to its child, which keeps them open. */
-    private void leaveIfOrphaned() {
-        Long waiting = openProbes.peekFirst();
-        if (greeted) {
-            osProcess.hasEnded().onSuccess(ended -> {
-                if (ended && waiting.equals(openProbes.peekFirst())) {
-                    connection.orphaned();
-                }
-            });
+    private void died(Life life) {
+        if (life == Life.ENDED) {
+            connection.orphaned();
+        } else {
+            listener.stateRead();
         }
     }
 

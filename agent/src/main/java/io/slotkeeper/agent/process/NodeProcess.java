@@ -133,12 +133,12 @@ public final class NodeProcess {
                 .onComplete(looked -> sampling = false);
     }
 
-    /** Whether a process that was recognised has ended. Never fails. */
-    public Future<Boolean> hasEnded() {
-        return found.map(process -> vertx.executeBlocking(
-                                () -> stat(process).map(ProcessStat::isDead).orElse(true), false)
-                        .otherwise(failure -> failure instanceof NoSuchFileException))
-                .orElseGet(() -> Future.succeededFuture(false));
+    /** How far the process of a run is from its end; {@link Life#RUNNING} when nobody can tell. Never fails. */
+    public Future<Life> life(String runId) {
+        return of(runId)
+                .compose(process -> vertx.executeBlocking(
+                        () -> stat(process).map(ProcessStat::life).orElse(Life.ENDED), false))
+                .otherwise(failure -> failure instanceof NoSuchFileException ? Life.ENDED : Life.RUNNING);
     }
 
     private static Optional<ProcessStat> stat(Found process) throws IOException {

@@ -61,17 +61,11 @@ class HangVerdictTest {
         assertThat(judge(15_000, 15_000)).isEqualTo(ProcessState.HUNG);
     }
 
-    @Test
-    void parsesTheLineOfTheKernelWhateverTheName() {
-        String line = "4711 (redis) x (y) T 1 2 3 4 5 6 7 8 9 10 120 30 0 0 20 0 5 0 987654 1 2";
-
-        assertThat(ProcessStat.parse(line)).contains(new ProcessStat('T', 150, 987_654));
-        assertThat(ProcessStat.parse("nonsense")).isEmpty();
-        assertThat(ProcessStat.parse("1 (a) S 1 2")).isEmpty();
-    }
-
     private void sample(char state, long ticks, long millis) {
-        verdict.sample(Optional.of(new ProcessStat(state, ticks, 1)), waitedMillis * 1_000_000, millis * 1_000_000);
+        verdict.sample(
+                Optional.of(new ProcessStat(state, Life.RUNNING, ticks, 1)),
+                waitedMillis * 1_000_000,
+                millis * 1_000_000);
     }
 
     @Test

@@ -8,7 +8,7 @@ public enum ProcessState {
     UP,
     /** It answers, but is still loading its data set. */
     LOADING,
-    /** Its address refuses connections: no process listens, so none accepts writes. */
+    /** Its address refuses connections, or is held by a process that the kernel is removing: none accepts writes there. */
     GONE,
     /** It is connected or connectable, but does not answer; nobody can see what it does. */
     SILENT,

@@ -1,0 +1,69 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.NodeProcess;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * Notices the death of a node whose connection stays open: the kernel closes it only when it has freed the node's memory, and a child
+ * that saves keeps it open after that. Needs a process that the agent sees. All on the agent's event loop.
+ */
+final class EndWatch {
+    /** A node that works has nearly always answered by then. */
+    private static final long LOOK_AFTER_MILLIS = 10;
+    /**
+     * For so long a look counts. Another process may have begun since, which refuses writes for 2 s, and the leader believes a report
+     * for 1.5 s.
+     */
+    private static final long VALID_NANOS = 400_000_000;
+
+    private final Vertx vertx;
+    private final NodeProcess process;
+    private final Consumer<Life> found;
+    private Optional<String> runId = Optional.empty();
+    private OptionalLong endingNanos = OptionalLong.empty();
+
+    /** @param found hears that the process at the other end of the connection is ending, or has ended */
+    EndWatch(Vertx vertx, NodeProcess process, Consumer<Life> found) {
+        this.vertx = vertx;
+        this.process = process;
+        this.found = found;
+    }
+
+    /** The process at the other end has said who it is. */
+    void greeted(String run) {
+        runId = Optional.of(run);
+    }
+
+    /** The connection is no more. */
+    void disconnected() {
+        runId = Optional.empty();
+        endingNanos = OptionalLong.empty();
+    }
+
+    /** Looks at the process unless the answer comes soon. */
+    void expect(Future<?> answer) {
+        long timer = vertx.setTimer(LOOK_AFTER_MILLIS, unanswered -> look());
+        answer.onComplete(done -> vertx.cancelTimer(timer));
+    }
+
+    /** Looks at the process. */
+    void look() {
+        long began = System.nanoTime();
+        runId.ifPresent(run -> process.life(run).onSuccess(life -> {
+            if (life != Life.RUNNING && runId.equals(Optional.of(run))) {
+                endingNanos = life == Life.ENDING ? OptionalLong.of(began) : OptionalLong.empty();
+                found.accept(life);
+            }
+        }));
+    }
+
+    /** Whether the address is held by a process that will carry out no command any more. */
+    boolean isEnding(long now) {
+        return endingNanos.isPresent() && now - endingNanos.getAsLong() < VALID_NANOS;
+    }
+}

@@ -1,0 +1,37 @@
+package io.slotkeeper.agent.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProcessStatTest {
+    @Test
+    void parsesTheLineOfTheKernelWhateverTheName() {
+        String line = "4711 (redis) x (y) T 1 2 3 4 5 4194560 7 8 9 10 120 30 0 0 20 0 5 0 987654 1 2";
+
+        assertThat(ProcessStat.parse(line)).contains(new ProcessStat('T', Life.RUNNING, 150, 987_654));
+        assertThat(ProcessStat.parse("nonsense")).isEmpty();
+        assertThat(ProcessStat.parse("1 (a) S 1 2")).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "at work,                         R, 0x400100, 5, RUNNING",
+        "stopped,                         T, 0x400100, 5, RUNNING",
+        "waits for a disk,                D, 0x400100, 5, RUNNING",
+        "a kernel that tells no flags,    S, 0x0,      5, RUNNING",
+        "dumps its core,                  R, 0x400700, 5, ENDING",
+        "the main thread frees the memory, R, 0x40050c, 1, ENDING",
+        "the same after a shutdown,       R, 0x40010c, 1, ENDING",
+        "another thread frees the memory, Z, 0x40850c, 2, ENDING",
+        "its parent has not looked,       Z, 0x40850c, 1, ENDED"
+    })
+    void tellsHowFarTheEndIs(String what, char state, String flags, int threads, Life life) {
+        String line = "4711 (redis-server) " + state + " 1 2 3 4 5 " + Long.decode(flags) + " 7 8 9 10 120 30 0 0 20 0 "
+                + threads + " 0 987654";
+
+        assertThat(ProcessStat.parse(line).map(ProcessStat::life)).as(what).contains(life);
+    }
+}
