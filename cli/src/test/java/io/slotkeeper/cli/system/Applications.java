@@ -30,6 +30,7 @@ import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.ValueOperations;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
@@ -40,9 +41,15 @@ final class Applications implements AutoCloseable {
             RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(20)).withResend(Resend.REPEATABLE);
 
     private static final int THREADS = 3;
+    /** More than a pool has connections: 8 in Jedis, 6 in Vert.x. */
+    private static final int CROWD = 12;
+    /** Longer than any gap that a test allows: no thread is to be freed by a timeout. */
+    private static final int JEDIS_TIMEOUT_MILLIS = 60_000;
+
     private static final int KEYS = 100;
     private static final Duration PAUSE = Duration.ofMillis(5);
 
+    private final int threads;
     private final Map<String, Gaps> running = new LinkedHashMap<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
@@ -53,15 +60,30 @@ final class Applications implements AutoCloseable {
         String get(String key) throws Exception;
     }
 
-    private Applications() {}
+    private Applications(int threads) {
+        this.threads = threads;
+    }
 
     static Applications start(SystemCluster cluster) {
-        return start(cluster, "http://127.0.0.1:" + cluster.httpPort());
+        return start(cluster, coordinatorOf(cluster));
+    }
+
+    /** With so many threads that some wait for a connection when a node does not answer. */
+    static Applications crowded(SystemCluster cluster) {
+        return start(cluster, coordinatorOf(cluster), CROWD);
+    }
+
+    private static String coordinatorOf(SystemCluster cluster) {
+        return "http://127.0.0.1:" + cluster.httpPort();
     }
 
     /** With a coordinator that may be no such thing. Returns when every application has had some hundred answers. */
     static Applications start(SystemCluster cluster, String coordinator) {
-        Applications all = new Applications();
+        return start(cluster, coordinator, THREADS);
+    }
+
+    private static Applications start(SystemCluster cluster, String coordinator, int threads) {
+        Applications all = new Applications(threads);
         try {
             all.startAll(cluster, coordinator);
             return all;
@@ -90,6 +112,9 @@ final class Applications implements AutoCloseable {
 
     private Client jedis(SlotMapSubscription slots, Set<HostAndPort> nodes) {
         RedisClusterClient jedis = open(JedisAdapter.following(slots, nodes)
+                .withConfig(DefaultJedisClientConfig.builder()
+                        .timeoutMillis(JEDIS_TIMEOUT_MILLIS)
+                        .build())
                 .withPolicy(POLICY)
                 .builder()
                 .build());
@@ -178,13 +203,22 @@ final class Applications implements AutoCloseable {
     }
 
     private void run(String name, Client client) {
-        running.put(name, open(Gaps.start(THREADS, PAUSE, (thread, number) -> {
+        running.put(name, open(Gaps.start(threads, PAUSE.multipliedBy(threads / THREADS), (thread, number) -> {
             String key = name + ":" + thread + ":" + number % KEYS;
             client.set(key, Long.toString(number));
             // The last write before a crash can be lost: Redis answers before it replicates.
             String before = number < KEYS ? null : Long.toString(number - KEYS);
             assertThat(client.get(key)).as(key).isIn(Long.toString(number), before);
         })));
+    }
+
+    /** Waits until every thread has had another answer. */
+    void awaitAnswers() {
+        long now = System.nanoTime();
+        running.forEach((name, gaps) -> Await.until(
+                SystemCluster.SOON,
+                () -> "a thread of " + name + " has no answer for " + gaps.longest() + "; " + gaps.errors(),
+                () -> gaps.haveAllAnswersSince(now)));
     }
 
     /** Does damage, and looks at what each application noticed. */

@@ -121,6 +121,26 @@ class ApplicationsIT {
         }
     }
 
+    /** As on a host that is cut off: no connection breaks, and new ones get no answer. */
+    @Test
+    void noThreadStaysWithAPrimaryThatWasReplacedInSilence(SystemCluster cluster) {
+        String primary = cluster.primary("s1");
+        try (Applications applications = Applications.crowded(cluster)) {
+            applications.judge("a silent primary", LONGEST_GAP.multipliedBy(4), () -> {
+                cluster.agent(primary).freeze();
+                cluster.server(primary).sigstop();
+                try {
+                    Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
+                            .equals(primary));
+                    applications.awaitAnswers();
+                } finally {
+                    cluster.server(primary).kill9();
+                    cluster.agent(primary).thaw();
+                }
+            });
+        }
+    }
+
     /** When its slot moves, and when its node dies. */
     @Test
     void shardChannelsFollowTheirSlot(SystemCluster cluster) {

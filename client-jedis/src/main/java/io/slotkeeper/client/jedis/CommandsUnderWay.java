@@ -30,11 +30,12 @@ final class CommandsUnderWay implements AutoCloseable {
     private final Map<Connection, Long> begun = new ConcurrentHashMap<>();
     private final SlotMapSubscription slots;
     private final Consumer<SlotMap> watching = this::compare;
-    private volatile Set<String> primaries = Set.of();
+    private Set<String> primaries = Set.of();
 
     CommandsUnderWay(SlotMapSubscription slots) {
         this.slots = slots;
         slots.addListener(watching);
+        compare(slots.map());
     }
 
     void begin(Connection connection) {
@@ -45,7 +46,7 @@ final class CommandsUnderWay implements AutoCloseable {
         begun.remove(connection);
     }
 
-    private void compare(SlotMap map) {
+    private synchronized void compare(SlotMap map) {
         // While a shard fails over, its map still names the old primary.
         Set<String> now = map.shards().stream()
                 .flatMap(shard -> shard.primary().stream())

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
@@ -32,6 +33,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
     private final SlotMapSubscription slots;
     private final Duration patience;
     private final String zone;
+    private final JedisAdapter adapter;
+    /** For the nodes of the pushed map; Jedis has its own for those that it finds. */
+    private final Map<HostAndPort, NodePool> pools = new ConcurrentHashMap<>();
+
     private final Consumer<SlotMap> following = this::follow;
     private volatile SlotMap followed = SlotMap.empty();
 
@@ -43,6 +48,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
         this.slots = adapter.slots();
         this.patience = adapter.policy().patience();
         this.zone = adapter.zone();
+        this.adapter = adapter;
         slots.expect(idsOfNodes());
         slots.addListener(following);
         follow(slots.map());
@@ -51,6 +57,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
     @Override
     public void close() {
         slots.removeListener(following);
+        pools.values().forEach(NodePool::close);
         super.close();
     }
 
@@ -75,6 +82,19 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     Waiting waiting() {
         return new Waiting(slots, patience);
+    }
+
+    private NodePool poolOf(HostAndPort address) {
+        return pools.computeIfAbsent(address, node -> NodePool.of(node, adapter.config(), adapter.pool()));
+    }
+
+    private Optional<NodePool> poolInUse(HostAndPort address) {
+        return Optional.ofNullable(pools.get(address));
+    }
+
+    @Override
+    public Connection getConnection(HostAndPort node) {
+        return node != null && isPushed() ? poolOf(node).getResource() : super.getConnection(node);
     }
 
     // ---- One slot ----
@@ -151,10 +171,9 @@ final class FollowingProvider extends ClusterConnectionProvider {
     }
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {
-        Map<String, ConnectionPool> pools = new LinkedHashMap<>();
-        nodes.map(FollowingProvider::addressOf)
-                .forEach(address -> pools.put(address.toString(), cache.setupNodeIfNotExist(address)));
-        return pools;
+        Map<String, ConnectionPool> named = new LinkedHashMap<>();
+        nodes.map(FollowingProvider::addressOf).forEach(address -> named.put(address.toString(), poolOf(address)));
+        return named;
     }
 
     // ---- Changes ----
@@ -196,8 +215,14 @@ final class FollowingProvider extends ClusterConnectionProvider {
         for (Shard shard : map.shards()) {
             Optional<Node> before = followed.shard(shard.id()).flatMap(Shard::primary);
             if (!before.equals(shard.primary())) {
-                before.ifPresent(old -> dropIdle(addressOf(old)));
-                shard.primary().ifPresent(primary -> cache.setupNodeIfNotExist(addressOf(primary)));
+                before.map(FollowingProvider::addressOf).ifPresent(old -> {
+                    poolInUse(old).ifPresent(NodePool::replaced);
+                    dropIdle(old);
+                });
+                shard.primary().map(FollowingProvider::addressOf).ifPresent(primary -> {
+                    poolInUse(primary).ifPresent(NodePool::promoted);
+                    cache.setupNodeIfNotExist(primary);
+                });
             }
         }
         followed = map;
@@ -205,10 +230,8 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     /** Connections to a node that has died look well until a command fails on them, and might have run. */
     void dropIdle(HostAndPort address) {
-        ConnectionPool pool = cache.getNode(address);
-        if (pool != null) {
-            pool.clear();
-        }
+        poolInUse(address).ifPresent(NodePool::clear);
+        Optional.ofNullable(cache.getNode(address)).ifPresent(ConnectionPool::clear);
     }
 
     private static HostAndPort addressOf(Node node) {
