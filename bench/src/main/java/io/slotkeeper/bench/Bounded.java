@@ -27,6 +27,13 @@ final class Bounded {
         }
     }
 
+    /** 0 to 1048576. */
+    static final class Mebibytes extends CountConverter {
+        Mebibytes() {
+            super("a number of MiB", 0, 1 << 20);
+        }
+    }
+
     /** 1 to 256. */
     static final class Burners extends CountConverter {
         Burners() {

@@ -45,6 +45,15 @@ final class ClientsCommand implements Callable<Integer> {
             description = "Which; none shows what the machine itself does to clients. Default: ${DEFAULT-VALUE}.")
     List<ClientFault> faults;
 
+    @Option(
+            names = "--ballast",
+            paramLabel = "MIB",
+            defaultValue = "0",
+            converter = Bounded.Mebibytes.class,
+            description =
+                    "Memory that the primary holds when it is hit, as a large one would. Default: ${DEFAULT-VALUE}.")
+    int ballast;
+
     @Mixin
     ClientChoice choice;
 
@@ -61,7 +70,7 @@ final class ClientsCommand implements Callable<Integer> {
             choice.leftOut().ifPresent(progress);
             // As users run it. All clients have the same cluster, so none gains by that.
             BenchSetup layout = redis.layout(SHARDS, 1).withPrecedence();
-            return new ClientsBench(layout, rounds, choice.libraries(), progress)
+            return new ClientsBench(layout, rounds, ballast, choice.libraries(), progress)
                     .run(session, choice.present(), !choice.adaptersOnly, faults);
         });
     }

@@ -6,6 +6,7 @@ import io.slotkeeper.bench.cluster.Polls;
 import io.slotkeeper.bench.cluster.QuickstartContender;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.testkit.Ballast;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Client libraries, each as it is and with its adapter, use one cluster at the same time, and so meet the same faults. */
-public record ClientsBench(BenchSetup layout, int rounds, ProgramLibraries libraries, Consumer<String> progress) {
+public record ClientsBench(
+        BenchSetup layout, int rounds, int ballastMebibytes, ProgramLibraries libraries, Consumer<String> progress) {
     /** How long a node stays away that is lost. */
     public static final Duration AWAY = Duration.ofSeconds(15);
 
@@ -61,15 +63,22 @@ public record ClientsBench(BenchSetup layout, int rounds, ProgramLibraries libra
             for (ClientFault fault : faults) {
                 for (int round = 1; round <= rounds; round++) {
                     cluster.awaitHealthy();
-                    awaitAnswers(applications, BETWEEN);
-                    applications.forEach(Application::reset);
-                    report.change(fault, shard.strike(fault));
-                    applications.forEach(ClientsBench::awaitAnswer);
+                    strike(shard, fault, applications, report);
                     report(applications, fault, round, report);
                 }
             }
         } finally {
             applications.forEach(Application::close);
+        }
+    }
+
+    private void strike(ShardFaults shard, ClientFault fault, List<Application> applications, ClientsReport report) {
+        Ballast ballast = Ballast.on(shard.primary(), ballastMebibytes);
+        try (ballast) {
+            awaitAnswers(applications, BETWEEN);
+            applications.forEach(Application::reset);
+            report.change(fault, shard.strike(fault));
+            applications.forEach(ClientsBench::awaitAnswer);
         }
     }
 

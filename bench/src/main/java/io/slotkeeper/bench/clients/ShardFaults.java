@@ -35,11 +35,21 @@ final class ShardFaults implements AutoCloseable {
         this.reference = new LoadShape(1, PAUSE, shards).start(cluster.addresses());
     }
 
+    /** The node that would be hit now. */
+    HostAndPort primary() {
+        Shard shard = shard();
+        Node primary = shard.primary().orElseThrow(() -> new BenchFailure("Shard " + shard.id() + " has no primary."));
+        return new HostAndPort(primary.host(), primary.port());
+    }
+
+    private Shard shard() {
+        return slots.map().shardOf(0).orElseThrow(() -> new BenchFailure("Nobody owns slot 0."));
+    }
+
     /** Returns nanoseconds until another node took a write, or nothing where none has to; the cluster may still be healing. */
     Optional<Long> strike(ClientFault fault) {
-        Shard shard = slots.map().shardOf(0).orElseThrow(() -> new BenchFailure("Nobody owns slot 0."));
-        Node primary = shard.primary().orElseThrow(() -> new BenchFailure("Shard " + shard.id() + " has no primary."));
-        HostAndPort address = new HostAndPort(primary.host(), primary.port());
+        Shard shard = shard();
+        HostAndPort address = primary();
         long begun = System.nanoTime();
         switch (fault) {
             // What the machine does to clients by itself shows only when time passes.
