@@ -12,6 +12,7 @@ import io.slotkeeper.coordinator.group.AdmissionRules.Verdict;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,10 +91,7 @@ public final class CoordinatorGroup implements Admission {
     /** The log is open: as leader, this coordinator changes who votes from now on. */
     public void opened(ConsensusLog opened) {
         standing = opened.replacing() ? Standing.REPLACING : Standing.MEMBER;
-        opened.preferAsLeader(() -> bus.members().stream()
-                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
-                .map(BusMember::name)
-                .toList());
+        opened.preferAsLeader(this::present);
         log = Optional.of(opened);
     }
 
@@ -159,10 +157,16 @@ public final class CoordinatorGroup implements Admission {
     }
 
     private boolean areAllAnswering() {
+        return present().stream()
+                .allMatch(other -> other.equals(id) || await(ask(other)).isPresent());
+    }
+
+    /** The ids of the coordinators that membership knows, this one included. */
+    private List<String> present() {
         return bus.members().stream()
-                .filter(member -> member.role() == BusMember.Role.COORDINATOR
-                        && !member.name().equals(id))
-                .allMatch(member -> await(ask(member.name())).isPresent());
+                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
+                .map(BusMember::name)
+                .toList();
     }
 
     private void take(Candidate candidate) {
@@ -207,7 +211,7 @@ public final class CoordinatorGroup implements Admission {
     /** Two processes with one id would vote twice. */
     private void requireSingleName() {
         long deadline = System.nanoTime() + NAMESAKE_NANOS;
-        while (namesakes() > 1) {
+        while (Collections.frequency(present(), id) > 1) {
             // This one does not answer yet.
             boolean alive = await(ask(id)).isPresent();
             if (alive || System.nanoTime() - deadline > 0) {
@@ -216,13 +220,6 @@ public final class CoordinatorGroup implements Admission {
             }
             pause();
         }
-    }
-
-    private long namesakes() {
-        return bus.members().stream()
-                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
-                .filter(member -> member.name().equals(id))
-                .count();
     }
 
     /** Those that this one was started with, and those that its directory names. */
