@@ -59,6 +59,8 @@ public final class Coordinator {
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
     private static final int HTTP_EVENT_LOOPS = 2;
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int LATE_ROUNDS = 6;
+    private static final long LATE_ROUND_MILLIS = 1000;
     private static final long CATCH_UP_POLL_MILLIS = 20;
     /** Name of a Raft group of one; larger ones draw theirs. */
     private static final String GROUP = "slotkeeper";
@@ -122,8 +124,11 @@ public final class Coordinator {
                 .onSuccess(this::guard)
                 .map(v -> joining.result());
         Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
-        if (later) {
-            started.onSuccess(v -> rehearse(rounds).onFailure(failure -> LOG.warn("The warm-up failed.", failure)));
+        if (rounds > 0) {
+            started.onSuccess(v -> (later ? rehearse(rounds) : rehearsing)
+                    .onFailure(failure -> LOG.warn("The warm-up failed.", failure))
+                    .compose(played -> rehearseCompiledCode(joining.result().vertx()))
+                    .onFailure(stopped -> LOG.debug("The warm-up has ended early: {}", stopped.toString())));
         }
         return started;
     }
@@ -133,6 +138,15 @@ public final class Coordinator {
         return alone
                 && KnownGroup.size(options.dataDir()).isEmpty()
                 && Runtime.getRuntime().availableProcessors() > 1;
+    }
+
+    /** The compiler is seconds behind the warm-up, and the first run of what it has made links every call. */
+    private static Future<?> rehearseCompiledCode(Vertx vertx) {
+        Future<?> played = Future.succeededFuture();
+        for (int i = 0; i < LATE_ROUNDS; i++) {
+            played = played.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> rehearse(1));
+        }
+        return played;
     }
 
     private static Future<Integer> rehearse(int rounds) {

@@ -33,7 +33,7 @@ import redis.clients.jedis.HostAndPort;
 
 /**
  * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
- * switches over twice and loses a primary, then stops. The classes that this loads go into archives: from these,
+ * switches over twice and loses its primaries, then stops. The classes that this loads go into archives: from these,
  * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Each of
  * them has an archive of its own, since what is in it stays in memory.
  */
@@ -146,16 +146,19 @@ public final class RehearseCommand implements Callable<Integer> {
         client.post(switchover, "{}", ANSWER_TIMEOUT);
         await("The cluster did not settle", () -> Health.complaint(Json.parse(client.get("/v1/status")))
                 .isEmpty());
-        crash(client, shards.path(0).path("primary"));
+        // One beside the agent that may be apart, one beside an agent of this JVM.
+        for (int shard = 0; shard < SHARDS; shard++) {
+            crash(client, shard, shards.path(shard).path("primary"));
+        }
     }
 
     /** Until the shard has another primary. */
-    private static void crash(CoordinatorClient client, JsonNode primary) {
+    private static void crash(CoordinatorClient client, int shard, JsonNode primary) {
         try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
             ProcessHandle.of(Long.parseLong(probe.info("process_id"))).ifPresent(ProcessHandle::destroyForcibly);
         }
         await("The primary was not replaced", () -> !Json.parse(client.get("/v1/slots"))
-                .at("/shards/0/primary/id")
+                .at("/shards/" + shard + "/primary/id")
                 .equals(primary.path("id")));
     }
 
