@@ -2,7 +2,6 @@ package io.slotkeeper.client.lettuce;
 
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisChannelWriter;
-import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterPushHandler;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -172,7 +171,9 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private static void connect(StatefulRedisClusterConnectionImpl<?, ?> connection, Node replica) {
         try {
             CompletableFuture<?> unused = connection.getConnectionAsync(replica.host(), replica.port());
-        } catch (RedisException | IllegalStateException e) {
+        } catch (RuntimeException e) {
+            // Lettuce throws NullPointerException for a connection that is just being closed, and that would be the
+            // last warming.
             LOG.debug("no connection to replica {} yet: {}", replica.address(), e.toString());
         }
     }
