@@ -53,7 +53,7 @@ public final class CoordinatorJvms implements Disposable {
                                 site.enterWatcher(watcher.number()),
                                 watcher.id(),
                                 directory.path(),
-                                LauncherOptions.COORDINATOR,
+                                LauncherOptions.unlimited(LauncherOptions.COORDINATOR),
                                 words(watcher)));
             }
         }

@@ -2,6 +2,7 @@ package io.slotkeeper.bench.cluster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** How the launcher script tunes the JVM of each server: what is measured must be what users run. */
 final class LauncherOptions {
@@ -30,9 +31,7 @@ final class LauncherOptions {
             "-XX:NewSize=4m",
             "-XX:MaxNewSize=16m",
             "-XX:NewRatio=8",
-            "-Xmx768m",
-            "-XX:Tier3LoadFeedback=100000",
-            "-XX:TieredCompileTaskTimeout=60000");
+            "-Xmx768m");
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -40,9 +39,11 @@ final class LauncherOptions {
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xmn32m",
-            "-Xmx1g",
-            "-XX:Tier3LoadFeedback=100000",
-            "-XX:TieredCompileTaskTimeout=60000");
+            "-Xmx1g");
+
+    /** For a coordinator, alone or in a quickstart, that has no processor limit. */
+    static final List<String> EAGER_COMPILER =
+            List.of("-XX:Tier3LoadFeedback=100000", "-XX:TieredCompileTaskTimeout=60000");
 
     /** The environment of agents and coordinators. */
     static final Map<String, String> MALLOC = Map.of(
@@ -59,4 +60,9 @@ final class LauncherOptions {
             "sh");
 
     private LauncherOptions() {}
+
+    /** {@link #COORDINATOR} or {@link #QUICKSTART}, as they are without a processor limit. */
+    static List<String> unlimited(List<String> options) {
+        return Stream.concat(options.stream(), EAGER_COMPILER.stream()).toList();
+    }
 }

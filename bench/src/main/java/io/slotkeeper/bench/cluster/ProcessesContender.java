@@ -6,6 +6,7 @@ import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.HostAndPort;
@@ -40,23 +41,19 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
      * @param change applied to the options of every node
      */
     public static ProcessesContender start(BenchSetup layout, int spares, UnaryOperator<RedisServerOptions> change) {
-        return start(layout, spares, change, pid -> {}, HEAL_TIMEOUT);
+        return start(layout, spares, change, Optional.empty());
     }
 
     private static ProcessesContender start(
-            BenchSetup layout,
-            int spares,
-            UnaryOperator<RedisServerOptions> change,
-            LongConsumer started,
-            Duration patience) {
+            BenchSetup layout, int spares, UnaryOperator<RedisServerOptions> change, Optional<LongConsumer> limit) {
         int count = layout.nodes() + spares;
         BenchPorts ports = BenchPorts.find(count);
         ProcessesContender contender = new ProcessesContender(ports, layout);
         try {
             contender.startNodes(ports, layout.binary(), count, change);
-            contender.startControlPlane(ports, layout);
-            contender.jvms.forEach(jvm -> started.accept(jvm.pid()));
-            contender.awaitHealthy(patience);
+            contender.startControlPlane(ports, layout, limit.isPresent());
+            limit.ifPresent(hold -> contender.jvms.forEach(jvm -> hold.accept(jvm.pid())));
+            contender.awaitHealthy(limit.isPresent() ? LIMITED_TIMEOUT : HEAL_TIMEOUT);
             // Not before: the cluster is formed of the nodes that come first.
             contender.startAgents(ports, layout.nodes(), count);
             return contender;
@@ -72,7 +69,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
      * @param limit gets the process id of each as soon as they run
      */
     public static ProcessesContender startLimited(BenchSetup layout, LongConsumer limit) {
-        return start(layout, 0, UnaryOperator.identity(), limit, LIMITED_TIMEOUT);
+        return start(layout, 0, UnaryOperator.identity(), Optional.of(limit));
     }
 
     /** Where the nodes are that are in no shard at first. */
@@ -115,9 +112,10 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
         servers.forEach(server -> server.awaitAnswering(NODE_TIMEOUT));
     }
 
-    private synchronized void startControlPlane(BenchPorts ports, BenchSetup layout) {
-        jvms.add(ChildJvm.start(
-                enter, "coordinator", directory.path(), LauncherOptions.COORDINATOR, coordinator(ports, layout)));
+    private synchronized void startControlPlane(BenchPorts ports, BenchSetup layout, boolean limited) {
+        List<String> options =
+                limited ? LauncherOptions.COORDINATOR : LauncherOptions.unlimited(LauncherOptions.COORDINATOR);
+        jvms.add(ChildJvm.start(enter, "coordinator", directory.path(), options, coordinator(ports, layout)));
         startAgents(ports, 0, layout.nodes());
     }
 

@@ -38,7 +38,7 @@ public final class QuickstartContender extends SlotkeeperContender {
                 layout.enter(),
                 "quickstart",
                 directory.path(),
-                LauncherOptions.QUICKSTART,
+                LauncherOptions.unlimited(LauncherOptions.QUICKSTART),
                 arguments(layout, ports, restartDelay));
         QuickstartContender started = new QuickstartContender(ports, layout, directory, process);
         try {

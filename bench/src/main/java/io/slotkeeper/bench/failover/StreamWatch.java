@@ -17,7 +17,9 @@ import redis.clients.jedis.HostAndPort;
  * versions grow by one with every frame. Thread-safe.
  */
 public final class StreamWatch implements AutoCloseable {
-    private static final Duration FIRST_FRAME = Duration.ofSeconds(10);
+    /** A coordinator with a twentieth of a core may still be warming up. */
+    private static final Duration FIRST_FRAME = Duration.ofMinutes(1);
+
     private static final long END_SECONDS = 5;
 
     private final FollowedSlots stream;

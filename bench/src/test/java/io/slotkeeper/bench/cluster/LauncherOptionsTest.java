@@ -19,6 +19,9 @@ class LauncherOptionsTest {
     void benchmarksRunWithTheOptionsOfTheLauncher() throws IOException {
         String script = Files.readString(Path.of("..", "slotkeeper"));
         LauncherOptions.MALLOC.forEach((name, value) -> assertThat(script).contains(name + "=\"" + value + "$"));
+        assertThat(script)
+                .contains("has_cpu_limit || java_options=\"$java_options "
+                        + String.join(" ", LauncherOptions.EAGER_COMPILER) + "\"");
         COMMANDS.forEach((command, options) -> assertThat(script)
                 .as("options of %s", command)
                 .containsPattern("\\n    " + command + "\\)\\n      java_options=\"\\$java_options "
