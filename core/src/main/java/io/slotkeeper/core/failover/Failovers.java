@@ -82,7 +82,7 @@ public final class Failovers {
             return;
         }
         succeededSince.remove(shard.id());
-        if (isLeaderless(view)) {
+        if (Leaderless.holds(view)) {
             reinstate(view);
             return;
         }
@@ -125,19 +125,6 @@ public final class Failovers {
                         && replica.view()
                                 .filter(v -> v.isPrimaryOf(view.shard().slots()))
                                 .isPresent());
-    }
-
-    /**
-     * The primary was demoted, and nobody serves its slots: gossip let a former primary win that was just told to give them up. Nodes
-     * that are gone or fenced may still claim them; those of silent agents may serve.
-     */
-    private static boolean isLeaderless(ShardView view) {
-        return view.primary().isUpAs(NodeRole.REPLICA)
-                && !view.anyReplica(replica -> !replica.isGone() && (!replica.isUp() || ownsSlots(replica)));
-    }
-
-    private static boolean ownsSlots(NodeSight node) {
-        return node.view().filter(v -> !v.slots().isEmpty() && !v.fenced()).isPresent();
     }
 
     /**

@@ -43,7 +43,7 @@ class SimulatorTest {
 
     /** The same with the servers that the seed draws. */
     @ParameterizedTest
-    @ValueSource(longs = {1056, 2931, 10_923, 128_208, 260_534, 390_471, 445_689, 473_491, 524_633, 770_324})
+    @ValueSource(longs = {1056, 2931, 6399, 10_923, 128_208, 260_534, 390_471, 445_689, 473_491, 524_633, 770_324})
     void rareSeedsOfAnyServersViolateNothing(long seed) {
         assertThat(withDataFaults.run(seed).violation()).isEmpty();
     }
