@@ -43,8 +43,10 @@ class AdoptIT implements PrintLogs.Source {
             cluster = beside;
             awaitPhase(cluster, "waiting");
             Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.rest().get("/v1/status").path("nodes").size())
-                    .isEqualTo(6));
+                            cluster.rest().get("/v1/status").path("nodes").findValuesAsText("role"))
+                    .as("roles of nodes that are in the log, and in no shard")
+                    .hasSize(6)
+                    .containsOnly("spare"));
             giveAll(cluster, "CONFIG", "SET", "slowlog-max-len", "64");
             giveAll(cluster, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read");
             Map<String, String> before = settings(cluster);

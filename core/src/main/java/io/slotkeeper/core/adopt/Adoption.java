@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Observes, adopts and releases a cluster. What is done next hangs on the charge in the log and on what the nodes report, so
@@ -60,6 +61,7 @@ public final class Adoption {
 
     private final LoopContext context;
     private final Declarations declarations;
+    private final Arrivals arrivals;
     private final Set<NodeId> releasing = new HashSet<>();
     private List<Shard> lastReading = List.of();
     private long readSinceNanos;
@@ -69,14 +71,15 @@ public final class Adoption {
     public Adoption(LoopContext context, Declarations declarations) {
         this.context = context;
         this.declarations = declarations;
+        this.arrivals = new Arrivals(context);
         this.chargeSinceNanos = context.now().nanos();
     }
 
     public void requested(long requestId, CustodyRequest request) {
         boolean dryRun = request.dryRun();
         switch (request.wish()) {
-            case OBSERVE -> observe(requestId, dryRun);
-            case ADOPT -> adopt(requestId, dryRun);
+            case OBSERVE -> arrivals.await(() -> observe(requestId, dryRun));
+            case ADOPT -> arrivals.await(() -> adopt(requestId, dryRun));
             case RELEASE -> release(requestId, dryRun);
         }
     }
@@ -150,8 +153,9 @@ public final class Adoption {
     }
 
     private void refuseAdoption(long requestId, List<String> objections, String more) {
-        context.refuse(
-                requestId, RefusalCode.ADOPTION_REFUSED, "nothing was changed. " + String.join(" ", objections) + more);
+        String why = Stream.concat(arrivals.objections().stream(), objections.stream())
+                .collect(Collectors.joining(" "));
+        context.refuse(requestId, RefusalCode.ADOPTION_REFUSED, "nothing was changed. " + why + more);
     }
 
     private void release(long requestId, boolean dryRun) {
@@ -218,6 +222,7 @@ public final class Adoption {
     }
 
     public void tick() {
+        arrivals.tick();
         switch (charge()) {
             case OBSERVING -> follow();
             case TAKING_OVER -> takeOver();

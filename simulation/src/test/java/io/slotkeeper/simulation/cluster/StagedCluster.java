@@ -241,6 +241,19 @@ public final class StagedCluster extends FakeCluster {
         return stranger;
     }
 
+    /** Somebody has introduced one more node to all and made it a replica. Its agent has not reported yet. */
+    public FakeAgent addReplicaByHand(FakeAgent primary) {
+        FakeAgent agent = addAgent();
+        redis().nodes().forEach(node -> {
+            node.known.add(agent.node().id);
+            agent.node().known.add(node.id);
+        });
+        agent.node().syncHeld = false;
+        agent.node().follow(primary.node().id);
+        redis().gossipSoon();
+        return agent;
+    }
+
     /** The node comes back at another address, and no other node finds it there. */
     public void move(FakeAgent agent, String host) {
         agent.moveTo(host);

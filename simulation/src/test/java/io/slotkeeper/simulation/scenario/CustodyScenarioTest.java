@@ -240,6 +240,38 @@ class CustodyScenarioTest {
         }
     }
 
+    /** An agent reports before its node has answered it, and the status lists it from then on. */
+    @Test
+    void anAgentThatHasJustStartedIsWaitedFor() {
+        StagedCluster cluster = StagedCluster.running(3, 1);
+        FakeAgent late = agentOfASilentReplica(cluster);
+        long id = cluster.wish(CustodyWish.ADOPT, false);
+        cluster.run(500);
+        assertThat(cluster.told(id)).isEmpty();
+
+        cluster.start(late, false);
+
+        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.told(id)).containsInstanceOf(CustodyResult.Told.class);
+        assertThat(cluster.replicasOf("s1")).contains(late);
+    }
+
+    @Test
+    void anAgentWhoseNodeHasNeverAnsweredIsNamed() {
+        StagedCluster cluster = StagedCluster.running(3, 1);
+        agentOfASilentReplica(cluster);
+
+        assertThat(refused(cluster)).contains("beside agent a7 has not answered yet");
+        assertUntouched(cluster);
+    }
+
+    private static FakeAgent agentOfASilentReplica(StagedCluster cluster) {
+        FakeAgent agent = cluster.addReplicaByHand(cluster.agent("a1"));
+        cluster.crash(agent);
+        cluster.run(300);
+        return agent;
+    }
+
     @Test
     void aFormedClusterIsHandedBackToo() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -261,7 +293,7 @@ class CustodyScenarioTest {
 
     private static String refused(StagedCluster cluster) {
         long id = cluster.wish(CustodyWish.ADOPT, false);
-        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 3000)).isTrue();
         Result.Refused refused = (Result.Refused) cluster.told(id).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.ADOPTION_REFUSED);
         return refused.text();
