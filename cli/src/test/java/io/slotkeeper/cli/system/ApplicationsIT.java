@@ -11,8 +11,8 @@ import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -114,8 +114,9 @@ class ApplicationsIT {
     void noApplicationHearsOfAPrimaryThatHangs(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
             applications.judge("SIGSTOP of a primary", LONGEST_GAP.multipliedBy(2), () -> {
+                long entries = cluster.historyEnd();
                 cluster.server(cluster.primary("s2")).sigstop();
-                cluster.awaitHistory(cluster.historyEnd(), "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
+                cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
                 cluster.heal();
             });
         }
@@ -199,7 +200,7 @@ class ApplicationsIT {
     @Test
     void theMapOfTheLibraryIsThatOfTheCluster(SystemCluster cluster) throws InterruptedException {
         int nobody = FreePorts.reserve();
-        List<Long> versions = new ArrayList<>();
+        List<Long> versions = new CopyOnWriteArrayList<>();
         try (SlotMapSubscription slots =
                 SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + nobody, "127.0.0.1:" + cluster.httpPort()))) {
             SlotMap first = slots.awaitMap(SystemCluster.SOON);
@@ -207,11 +208,7 @@ class ApplicationsIT {
             assertThat(cluster.rest().promoteNow("switchover", "s1", "").status())
                     .isEqualTo(200);
             long last = cluster.version();
-            Await.until(
-                    SystemCluster.SOON,
-                    () -> "version " + last,
-                    () -> slots.map().version() >= last);
-
+            Await.until(SystemCluster.SOON, () -> "version " + last + " in " + versions, () -> versions.contains(last));
             AtomicInteger expected = new AtomicInteger((int) first.version());
             assertThat(versions).isNotEmpty().allMatch(version -> version == expected.incrementAndGet());
             for (String key : List.of("a", "b", "{user1}.cart")) {

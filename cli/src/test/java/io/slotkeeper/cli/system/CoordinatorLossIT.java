@@ -74,7 +74,6 @@ class CoordinatorLossIT {
         List<JsonNode> seen = new ArrayList<>();
         try (WriteLoad load = cluster.load(2)) {
             try (FrameRecorder frames = cluster.stream()) {
-                frames.await("a snapshot", SystemCluster.SOON, frame -> true);
                 cluster.coordinator().kill9();
                 Await.until(SystemCluster.SOON, () -> "the end of the stream", frames::ended);
                 seen.addAll(frames.frames());

@@ -40,8 +40,9 @@ class DashboardIT {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
     }
 
+    /** What is looked for may not be on the page yet, or be drawn again in that moment. */
     private static ConditionFactory soon() {
-        return Awaitility.await().atMost(SystemCluster.SOON);
+        return Awaitility.await().atMost(SystemCluster.SOON).ignoreExceptions();
     }
 
     @Test

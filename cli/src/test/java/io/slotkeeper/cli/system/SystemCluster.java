@@ -208,8 +208,11 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return options.tls();
     }
 
+    /** Has its snapshot: every change from now on is a frame of its own. */
     FrameRecorder stream() {
-        return FrameRecorder.connect(httpPort());
+        FrameRecorder frames = FrameRecorder.connect(httpPort());
+        frames.await("a snapshot", SOON, frame -> true);
+        return frames;
     }
 
     /** Writers on all slots, paced so that the JVMs get their share of the processors. */
