@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.Life;
-import io.slotkeeper.agent.process.NodeProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Notices the death of a node whose connection stays open: the kernel closes it only when it has freed the node's memory, and a child
@@ -22,15 +22,20 @@ final class EndWatch {
     private static final long VALID_NANOS = 400_000_000;
 
     private final Vertx vertx;
-    private final NodeProcess process;
+    private final Function<String, Future<Life>> lifeOfRun;
     private final Consumer<Life> found;
     private Optional<String> runId = Optional.empty();
     private OptionalLong endingNanos = OptionalLong.empty();
 
-    /** @param found hears that the process at the other end of the connection is ending, or has ended */
-    EndWatch(Vertx vertx, NodeProcess process, Consumer<Life> found) {
+    /**
+     * Knows no process yet.
+     *
+     * @param lifeOfRun looks at the process with a run id
+     * @param found hears that the process at the other end of the connection is ending, or has ended
+     */
+    EndWatch(Vertx vertx, Function<String, Future<Life>> lifeOfRun, Consumer<Life> found) {
         this.vertx = vertx;
-        this.process = process;
+        this.lifeOfRun = lifeOfRun;
         this.found = found;
     }
 
@@ -47,16 +52,15 @@ final class EndWatch {
 
     /** Looks at the process unless the answer comes soon. */
     void expect(Future<?> answer) {
-        long timer = vertx.setTimer(LOOK_AFTER_MILLIS, unanswered -> look());
+        long timer = vertx.setTimer(LOOK_AFTER_MILLIS, unanswered -> look(System.nanoTime()));
         answer.onComplete(done -> vertx.cancelTimer(timer));
     }
 
     /** Looks at the process. */
-    void look() {
-        long began = System.nanoTime();
-        runId.ifPresent(run -> process.life(run).onSuccess(life -> {
+    void look(long now) {
+        runId.ifPresent(run -> lifeOfRun.apply(run).onSuccess(life -> {
             if (life != Life.RUNNING && runId.equals(Optional.of(run))) {
-                endingNanos = life == Life.ENDING ? OptionalLong.of(began) : OptionalLong.empty();
+                endingNanos = life == Life.ENDING ? OptionalLong.of(now) : OptionalLong.empty();
                 found.accept(life);
             }
         }));

@@ -97,7 +97,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.probe = new NodeProbe(settings);
         this.osProcess = new NodeProcess(vertx, options.timing());
-        this.end = new EndWatch(vertx, osProcess, this::died);
+        this.end = new EndWatch(vertx, osProcess::life, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
@@ -168,7 +168,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long now = System.nanoTime();
         silence.awake(now);
         if (!openProbes.isEmpty()) {
-            end.look();
+            end.look(now);
             replaceIfDead(now);
             watchProcess(now);
             return Future.succeededFuture();
