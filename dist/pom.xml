@@ -94,9 +94,11 @@
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <ignoredUnusedDeclaredDependency>io.slotkeeper:slotkeeper-k8s</ignoredUnusedDeclaredDependency>
               </ignoredUnusedDeclaredDependencies>
-              <!-- Comes with the command line, which reads its settings with it; tests read compose.yaml. -->
               <ignoredNonTestScopedDependencies combine.children="append">
+                <!-- Comes with the command line, which reads its settings with it; tests read compose.yaml. -->
                 <ignoredNonTestScopedDependency>org.yaml:snakeyaml</ignoredNonTestScopedDependency>
+                <!-- Comes with the command line, whose quickstart runs servers with it; tests take their ports from it. -->
+                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-testkit</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>

@@ -3,10 +3,10 @@ package io.slotkeeper.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the build has made is installed and used, as its readers do. */
 class PackagesIT {
     private static final long LARGEST = 70_000_000;
+    /** The agents' one is the tenth after the coordinator's. */
+    private static final int CLUSTER_PORTS = 11;
 
     @TempDir
     Path directory;
@@ -59,17 +62,17 @@ class PackagesIT {
 
     /** With one shard; the first line that counts is READY. */
     private void quickstart(String program) throws Exception {
-        List<Integer> ports = freePorts(5);
+        int http = FreePorts.reserve();
         Process process = builder(List.of(
                         program,
                         "quickstart",
                         "--shards=1",
                         "--replicas=0",
-                        "--redis-port=" + ports.get(0),
-                        "--http-port=" + ports.get(1),
-                        "--cluster-port=" + ports.get(2),
-                        "--raft-port=" + ports.get(3),
-                        "--topology-port=" + ports.get(4)))
+                        "--redis-port=" + FreePorts.reserve(),
+                        "--http-port=" + http,
+                        "--cluster-port=" + FreePorts.reserveBlock(CLUSTER_PORTS),
+                        "--raft-port=" + FreePorts.reserve(),
+                        "--topology-port=" + FreePorts.reserve()))
                 .start();
         List<String> lines = new ArrayList<>();
         try (BufferedReader out =
@@ -79,7 +82,7 @@ class PackagesIT {
                 lines.add(line);
                 line = out.readLine();
             }
-            assertThat(line).as(String.join("\n", lines)).startsWith("READY http://127.0.0.1:" + ports.get(1));
+            assertThat(line).as(String.join("\n", lines)).startsWith("READY http://127.0.0.1:" + http);
             // Process.destroy() would close what is still to be read.
             process.toHandle().destroy();
             while (line != null) {
@@ -150,7 +153,7 @@ class PackagesIT {
             Set<Path> found = files.filter(file -> file.getFileName()
                             .toString()
                             .matches(name.replace(".", "\\.").replace("*", ".*")))
-                    .collect(java.util.stream.Collectors.toSet());
+                    .collect(Collectors.toSet());
             assertThat(found).as(name).hasSize(1);
             return found.iterator().next().toAbsolutePath();
         }
@@ -171,19 +174,5 @@ class PackagesIT {
         // As where there is no redis-server.
         builder.environment().put("SLOTKEEPER_JAVA_OPTS", "-Dslotkeeper.redis.binary=embedded");
         return builder;
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
     }
 }

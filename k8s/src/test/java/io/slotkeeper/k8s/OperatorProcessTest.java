@@ -15,8 +15,8 @@ import io.slotkeeper.k8s.mock.PodController;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler.Pace;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
+import io.slotkeeper.testkit.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -144,7 +144,7 @@ class OperatorProcessTest {
     /** Else a Deployment could not replace its pods: the new one waits for the lease of the old one. */
     @Test
     void anOperatorThatWaitsToBeElectedIsReady() throws IOException, InterruptedException {
-        int port = freePort();
+        int port = FreePorts.reserve();
         OperatorOptions standby = new OperatorOptions(Set.of(), Images.ofRelease("1"), Optional.of("home"), port);
         try (ApiServer api = new ApiServer();
                 OperatorProcess first =
@@ -170,12 +170,6 @@ class OperatorProcessTest {
                             .send(ready, HttpResponse.BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.testkit.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class TcpBridgeTest {
     @BeforeEach
     void connect() throws IOException {
         RunningApi.await(bus.start());
-        port = freePort();
+        port = FreePorts.reserve();
         bridge = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", port, api.access));
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(10_000);
@@ -44,12 +44,6 @@ class TcpBridgeTest {
         socket.close();
         RunningApi.await(bridge.close());
         api.close();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
-        }
     }
 
     @Test
@@ -126,7 +120,7 @@ class TcpBridgeTest {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read " + reader + "\nadmin " + admin + "\n");
         Access access =
                 RunningApi.await(Access.open(api.vertx, new AccessOptions(Optional.of(tokens), Optional.empty())));
-        int guarded = freePort();
+        int guarded = FreePorts.reserve();
         TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", guarded, access));
         socket.close();
         socket = new Socket(InetAddress.getLoopbackAddress(), guarded);

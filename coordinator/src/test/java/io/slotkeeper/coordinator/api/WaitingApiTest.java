@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.testkit.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class WaitingApiTest {
 
     @Test
     void itLivesAndSaysForWhomItWaitsUntilItServes() throws Exception {
-        int port = freePort();
+        int port = FreePorts.reserve();
         WaitingApi api = RunningApi.await(WaitingApi.start(vertx, access, "127.0.0.1", port, () -> "waits for c2"));
         assertThat(get(port, "/health/live").statusCode()).isEqualTo(200);
         for (String path : new String[] {"/health/live?serving", "/health/ready", "/v1/status", "/"}) {
@@ -48,15 +49,16 @@ class WaitingApiTest {
 
     /** The system may free the port some time after the server calls itself closed. */
     @Test
-    void whatServesTakesThePortOverAtOnce() throws IOException {
+    void whatServesTakesThePortOverAtOnce() {
         for (int round = 0; round < TAKE_OVERS; round++) {
-            int port = freePort();
+            int port = FreePorts.reserve();
             HttpServer next = RunningApi.await(WaitingApi.start(vertx, access, "127.0.0.1", port, () -> "waits for c2")
                     .compose(WaitingApi::close)
                     .compose(closed -> vertx.createHttpServer()
                             .requestHandler(request -> {})
                             .listen(port, "127.0.0.1")));
             RunningApi.await(next.close());
+            FreePorts.release(port);
         }
     }
 
@@ -67,12 +69,6 @@ class WaitingApiTest {
             assertThatThrownBy(() -> RunningApi.await(WaitingApi.start(vertx, access, "0.0.0.0", port, () -> "")))
                     .hasStackTraceContaining("0.0.0.0:" + port)
                     .hasStackTraceContaining("--http-port");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ class KilledProcessIT {
 
     @Test
     void acknowledgedRecordsSurviveSigkill() throws Exception {
-        int port = LogGroup.freePort();
+        int port = FreePorts.reserve();
         long acknowledged = 0;
         for (int round = 1; round <= 3; round++) {
             acknowledged = run(port, acknowledged, round * 300);

@@ -2,9 +2,8 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +40,7 @@ final class LogGroup implements AutoCloseable {
         this.directory = directory;
         this.tuning = tuning;
         for (int i = 1; i <= size; i++) {
-            peers.put("c" + i, "127.0.0.1:" + freePort());
+            peers.put("c" + i, "127.0.0.1:" + FreePorts.reserve());
         }
     }
 
@@ -149,14 +148,6 @@ final class LogGroup implements AutoCloseable {
 
     static DecisionNoted note(int number) {
         return new DecisionNoted("s1", "NOTE", "note " + number, number);
-    }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Override

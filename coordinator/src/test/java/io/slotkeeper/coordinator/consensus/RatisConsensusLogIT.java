@@ -8,6 +8,7 @@ import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.testkit.Certificates;
+import io.slotkeeper.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -185,14 +186,14 @@ class RatisConsensusLogIT {
             group.awaitLeader();
             LogGroup.commit(first, 120);
             for (String id : List.of("c2", "c3")) {
-                RatisConsensusLog added = group.startAt(id, "127.0.0.1:" + LogGroup.freePort());
+                RatisConsensusLog added = group.startAt(id, "127.0.0.1:" + FreePorts.reserve());
                 assertThat(added.replacing()).isTrue();
                 first.include(added.self());
                 added.replaced();
                 LogGroup.commit(first, 5);
             }
             group.stop("c2");
-            RatisConsensusLog moved = group.startAt("c2", "127.0.0.1:" + LogGroup.freePort());
+            RatisConsensusLog moved = group.startAt("c2", "127.0.0.1:" + FreePorts.reserve());
             assertThat(first.voters()).extracting(Voter::id).containsExactlyInAnyOrder("c1", "c2", "c3");
             first.include(moved.self());
             moved.replaced();

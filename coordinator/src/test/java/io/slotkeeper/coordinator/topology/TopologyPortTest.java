@@ -8,6 +8,7 @@ import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.record.OutsideAddressChanged;
+import io.slotkeeper.testkit.FreePorts;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,18 +37,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopologyPortTest {
     private final RunningApi api = RunningApi.formed();
     private final List<Socket> sockets = new ArrayList<>();
-    private final int port = freePort();
+    private final int port = FreePorts.reserve();
 
     @TempDir
     Path dir;
-
-    private static int freePort() {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError("no free port", e);
-        }
-    }
 
     @AfterEach
     void close() throws IOException {
@@ -189,7 +182,7 @@ class TopologyPortTest {
 
     @Test
     void clientsOutsideHaveAPortOfTheirOwn() throws IOException {
-        int outsidePort = freePort();
+        int outsidePort = FreePorts.reserve();
         start(TopologyOptions.wanted(port).withOutsidePort(outsidePort));
         api.operations.apply(new OutsideAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), 1));
         Socket inside = connect();
