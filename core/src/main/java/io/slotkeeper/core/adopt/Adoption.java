@@ -19,16 +19,13 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.CustodyRequest;
 import io.slotkeeper.core.request.CustodyResult;
 import io.slotkeeper.core.request.RefusalCode;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -109,7 +106,13 @@ public final class Adoption {
                         "no agent has presented a node with slots, or nodes disagree about them; start an agent beside"
                                 + " every node, and see redis-cli --cluster check");
             } else {
-                change(requestId, dryRun, Charge.OBSERVING, reading.get(), "OBSERVE_REQUESTED", summary(reading.get()));
+                change(
+                        requestId,
+                        dryRun,
+                        Charge.OBSERVING,
+                        reading.get(),
+                        "OBSERVE_REQUESTED",
+                        CustodyTexts.shards(reading.get()));
             }
         }
     }
@@ -142,8 +145,8 @@ public final class Adoption {
         long version = context.state().map().version();
         declarations.agree(sights.stream().map(NodeSight::node).toList(), agreement -> {
             if (context.state().map().version() == version) {
-                String text = summary(shards)
-                        + changes(sights)
+                String text = CustodyTexts.shards(shards)
+                        + CustodyTexts.takeOver(sights)
                         + agreement.map(Agreement::text).orElse("");
                 change(requestId, dryRun, Charge.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
             } else {
@@ -172,8 +175,8 @@ public final class Adoption {
                     "a primary is being elected, or an operation has not ended; wait for its end, or abort it"
                             + " (slotkeeper operations)");
         } else {
-            List<String> silent = nodesOfMap().stream()
-                    .map(context::sight)
+            List<NodeSight> sights = nodesOfMap().stream().map(context::sight).toList();
+            List<String> silent = sights.stream()
                     .filter(NodeSight::agentLost)
                     .map(NodeSight::name)
                     .toList();
@@ -184,7 +187,8 @@ public final class Adoption {
                         "the agents of " + String.join(", ", silent)
                                 + " are silent, so their nodes cannot get their settings back; start them again");
             } else {
-                change(requestId, dryRun, Charge.HANDING_BACK, List.of(), "RELEASE_REQUESTED", releaseSummary());
+                String text = CustodyTexts.release(sights, context.custody());
+                change(requestId, dryRun, Charge.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
             }
         }
     }
@@ -270,7 +274,7 @@ public final class Adoption {
                     Charge.OBSERVING,
                     reading,
                     "OBSERVED",
-                    "The nodes have changed the cluster by themselves: " + summary(reading)));
+                    "The nodes have changed the cluster by themselves: " + CustodyTexts.shards(reading)));
         }
     }
 
@@ -366,47 +370,6 @@ public final class Adoption {
 
     private List<Node> nodesOfMap() {
         return context.state().map().shards().stream().flatMap(Shard::nodes).toList();
-    }
-
-    private static String summary(List<Shard> shards) {
-        return shards.stream()
-                .map(shard -> shard.id() + ": slots " + shard.slots() + ", primary "
-                        + shard.primary().address() + ", " + replicas(shard.replicas()))
-                .collect(Collectors.joining("; ", "", "."));
-    }
-
-    private static String replicas(List<Node> replicas) {
-        return replicas.isEmpty()
-                ? "no replica"
-                : replicas.stream()
-                        .map(Node::address)
-                        .collect(Collectors.joining(", ", replicas.size() == 1 ? "replica " : "replicas ", ""));
-    }
-
-    /** What CONFIG SET will do. */
-    private static String changes(List<NodeSight> sights) {
-        return changes(
-                sights, "", sight -> sight.view().map(view -> view.config().toBeChanged()));
-    }
-
-    private String releaseSummary() {
-        String changes = changes(nodesOfMap().stream().map(context::sight).toList(), " back", sight -> sight.view()
-                .map(view -> view.config()
-                        .changesTo(context.custody().former(sight.id()).settings())));
-        return "The nodes fail over by themselves from then on." + changes;
-    }
-
-    /** Nodes that get the same are named together. */
-    private static String changes(List<NodeSight> sights, String back, Function<NodeSight, Optional<String>> changeOf) {
-        Map<String, List<String>> nodes = new TreeMap<>();
-        sights.forEach(sight -> changeOf.apply(sight)
-                .filter(change -> !change.isEmpty())
-                .ifPresent(change -> nodes.computeIfAbsent(change, c -> new ArrayList<>())
-                        .add(sight.node().address())));
-        return nodes.entrySet().stream()
-                .map(entry -> " " + String.join(", ", entry.getValue())
-                        + (entry.getValue().size() == 1 ? " gets" : " get") + back + " " + entry.getKey() + ".")
-                .collect(Collectors.joining());
     }
 
     private void answer(long requestId, String text) {

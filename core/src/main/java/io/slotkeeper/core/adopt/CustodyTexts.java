@@ -1,0 +1,59 @@
+package io.slotkeeper.core.adopt;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.record.Custody;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What people are told of a cluster that is observed, adopted or released. */
+final class CustodyTexts {
+    private CustodyTexts() {}
+
+    static String shards(List<Shard> shards) {
+        return shards.stream()
+                .map(shard -> shard.id() + ": slots " + shard.slots() + ", primary "
+                        + shard.primary().address() + ", " + replicas(shard.replicas()))
+                .collect(Collectors.joining("; ", "", "."));
+    }
+
+    private static String replicas(List<Node> replicas) {
+        return replicas.isEmpty()
+                ? "no replica"
+                : replicas.stream()
+                        .map(Node::address)
+                        .collect(Collectors.joining(", ", replicas.size() == 1 ? "replica " : "replicas ", ""));
+    }
+
+    /** The settings that the nodes will get. */
+    static String takeOver(List<NodeSight> sights) {
+        return changes(
+                sights, "", sight -> sight.view().map(view -> view.config().toBeChanged()));
+    }
+
+    /** The settings that they will get back. */
+    static String release(List<NodeSight> sights, Custody custody) {
+        String changes = changes(sights, " back", sight -> sight.view()
+                .map(view -> view.config().changesTo(custody.former(sight.id()).settings())));
+        return "The nodes fail over by themselves from then on." + changes;
+    }
+
+    /** Nodes that get the same are named together. */
+    private static String changes(List<NodeSight> sights, String back, Function<NodeSight, Optional<String>> changeOf) {
+        Map<String, List<String>> nodes = new TreeMap<>();
+        sights.forEach(sight -> changeOf.apply(sight)
+                .filter(change -> !change.isEmpty())
+                .ifPresent(change -> nodes.computeIfAbsent(change, c -> new ArrayList<>())
+                        .add(sight.node().address())));
+        return nodes.entrySet().stream()
+                .map(entry -> " " + String.join(", ", entry.getValue())
+                        + (entry.getValue().size() == 1 ? " gets" : " get") + back + " " + entry.getKey() + ".")
+                .collect(Collectors.joining());
+    }
+}
