@@ -64,6 +64,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final NodeConnection connection;
     private final NodeProbe probe;
     private final FencedCopies fencedCopies = new FencedCopies(this);
+    private final SyncGuard syncGuard;
     private final NodeProcess osProcess;
     private final EndWatch end;
     private final Listener listener;
@@ -96,6 +97,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.listener = listener;
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.probe = new NodeProbe(settings);
+        this.syncGuard = new SyncGuard(this, options.redis());
         this.osProcess = new NodeProcess(vertx, options.timing());
         this.end = new EndWatch(vertx, osProcess::life, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
@@ -302,33 +304,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             greeted = take(replies.subList(skip, replies.size())).complete();
             probe.introduction().ifPresent(osProcess::introduced);
             view.filter(fresh -> greeted).map(NodeView::runId).ifPresent(end::greeted);
-            holdBackFullSyncs();
+            if (greeted && probe.mayOverwriteReplicas() && probe.leavesFailoverToUs()) {
+                syncGuard.hold();
+            }
             return null;
         });
-    }
-
-    private void holdBackFullSyncs() {
-        if (!greeted || !probe.mayOverwriteReplicas() || !probe.leavesFailoverToUs()) {
-            return;
-        }
-        LOG.warn(
-                "The node at {} has just started as a primary; it feeds no replica until the coordinator has compared their data",
-                options.redis());
-        run(List.of(
-                        NodeRequests.configSet(NodeSettings.SYNC_DELAY, NodeSettings.NO_SYNC),
-                        NodeRequests.configSet("repl-diskless-sync", "yes"),
-                        NodeRequests.configSet(NodeSettings.SYNC_AT_ONCE, "0")))
-                // Redis 6.2 does not know the last one, and needs none.
-                .onSuccess(replies -> replies.stream()
-                        .limit(2)
-                        .filter(NodeReply::isError)
-                        .forEach(reply -> LOG.error(
-                                "The node at {} refused to hold back full syncs: {}. Replicas may be wiped by it; set"
-                                        + " repl-diskless-sync yes and repl-diskless-sync-delay 999999999 in its redis.conf.",
-                                options.redis(),
-                                reply.error())))
-                .onFailure(e -> LOG.warn(
-                        "The node at {} was lost before it was told to hold back full syncs", options.redis()));
     }
 
     private Future<Void> ask(NodeProbe.Depth depth) {
