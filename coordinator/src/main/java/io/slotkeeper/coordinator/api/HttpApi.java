@@ -43,7 +43,10 @@ public final class HttpApi {
         return port;
     }
 
-    /** Closes all streams, telling their clients, and stops listening. A second call does nothing. */
+    /**
+     * Closes all streams, telling their clients, stops listening, and gives requests that are under way a few seconds for their
+     * answers. A second call does nothing.
+     */
     public Future<Void> close() {
         return vertx.deploymentIDs().contains(deployment) ? vertx.undeploy(deployment) : Future.succeededFuture();
     }

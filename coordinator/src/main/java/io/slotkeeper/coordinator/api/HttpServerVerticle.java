@@ -18,6 +18,9 @@ final class HttpServerVerticle extends VerticleBase {
 
     private static final int IDLE_SECONDS = 90;
 
+    /** For requests that are under way at the end. One of them may be its cause: that to take this coordinator out of its group. */
+    private static final int GRACE_SECONDS = 3;
+
     private final ApiServices services;
     private final HttpApiOptions options;
     private final IntConsumer listening;
@@ -58,6 +61,6 @@ final class HttpServerVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         services.publisher().closeGroup(group);
-        return server.close();
+        return server.shutdown(GRACE_SECONDS, TimeUnit.SECONDS);
     }
 }

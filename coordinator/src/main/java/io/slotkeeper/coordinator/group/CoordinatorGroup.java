@@ -325,7 +325,7 @@ public final class CoordinatorGroup implements Admission {
                 message -> changeHere("Takes the vote of", message, (leading, voter) -> leading.expel(voter.id())));
         lines.answer(address(id, "include"), message -> changeHere("Gives a vote to", message, this::include));
         lines.answer(address(id, "invite"), message -> invite());
-        lines.answer(address(id, "dismiss"), message -> bus.vertx().executeBlocking(this::leave, false));
+        lines.answer(address(id, "dismiss"), message -> leave());
     }
 
     /** One that stands in for a lost one at another address has moved. */
@@ -349,11 +349,18 @@ public final class CoordinatorGroup implements Admission {
         return Future.succeededFuture(NOTHING);
     }
 
-    private byte[] leave() {
-        log.ifPresent(ConsensusLog::dismissed);
-        dismissed.tryComplete("Coordinator " + id
-                + " was taken out of its group by `slotkeeper coordinator remove` and is not needed any more.");
-        return NOTHING;
+    /** Whoever stops this coordinator hears of it in the turn in which the leader is answered, not before. */
+    private Future<byte[]> leave() {
+        Callable<byte[]> note = () -> {
+            log.ifPresent(ConsensusLog::dismissed);
+            return NOTHING;
+        };
+        return bus.vertx()
+                .executeBlocking(note, false)
+                .onSuccess(
+                        noted -> dismissed.tryComplete(
+                                "Coordinator " + id
+                                        + " was taken out of its group by `slotkeeper coordinator remove` and is not needed any more."));
     }
 
     private Introduction introduction() {

@@ -5,11 +5,16 @@ import io.slotkeeper.coordinator.group.GroupChangeResult;
 import io.slotkeeper.coordinator.group.GroupOperations;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** A group of c1, for which c2 waits. */
 final class FakeGroup implements GroupOperations {
+    /** Completes when c1 is to be taken out, with the promise of how that ends. */
+    final CompletableFuture<Promise<GroupChangeResult>> leaving = new CompletableFuture<>();
+
     @Override
     public Future<List<Listed>> list() {
         return Future.succeededFuture(
@@ -18,6 +23,11 @@ final class FakeGroup implements GroupOperations {
 
     @Override
     public Future<GroupChangeResult> request(GroupChange change) {
+        if (change.equals(new GroupChange("c1", Optional.empty()))) {
+            Promise<GroupChangeResult> result = Promise.promise();
+            leaving.complete(result);
+            return result.future();
+        }
         if (change.id().equals("c2")) {
             return Future.succeededFuture(new GroupChangeResult(Optional.empty(), "c2 votes now."));
         }

@@ -2,13 +2,23 @@ package io.slotkeeper.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slotkeeper.coordinator.group.GroupChangeResult;
 import io.slotkeeper.core.slot.KeySlot;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +68,29 @@ class HttpApiTest {
         assertThat(slotOf("%7Buser1000%7D.following")).isEqualTo(KeySlot.of("user1000"));
         assertThat(slotOf("a%2Fb+c%20d")).isEqualTo(KeySlot.of("a/b+c d"));
         assertThat(slotOf("%FF%00%80")).isEqualTo(KeySlot.of(new byte[] {(byte) 0xff, 0, (byte) 0x80}));
+    }
+
+    @Test
+    void aCoordinatorThatEndsAnswersTheRequestThatEndedIt() throws Exception {
+        CompletableFuture<HttpResponse<String>> removal = CompletableFuture.supplyAsync(() ->
+                api.send(HttpRequest.newBuilder(api.uri("/v1/coordinators/c1")).DELETE()));
+        Promise<GroupChangeResult> result = api.enrolment.leaving.get(20, TimeUnit.SECONDS);
+
+        Future<Void> closing = api.http.close();
+        await().until(this::refusesConnections);
+        result.complete(new GroupChangeResult(Optional.empty(), "c1 has no vote any more."));
+
+        assertThat(removal.get(20, TimeUnit.SECONDS).body()).contains("c1 has no vote any more.");
+        RunningApi.await(closing);
+    }
+
+    private boolean refusesConnections() throws IOException {
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), api.http.port()).close();
+            return false;
+        } catch (SocketException e) {
+            return true;
+        }
     }
 
     private int slotOf(String encodedKey) {

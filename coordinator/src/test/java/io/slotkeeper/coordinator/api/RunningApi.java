@@ -36,6 +36,7 @@ public final class RunningApi implements AutoCloseable {
     public final Access access;
     public final GroupView group = new GroupView(List.of(new Voter("c1", "127.0.0.1:1")));
     public final HttpApi http;
+    final FakeGroup enrolment = new FakeGroup();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -48,7 +49,7 @@ public final class RunningApi implements AutoCloseable {
         access = await(Access.open(vertx, options));
         http = await(HttpApi.start(
                 vertx,
-                new ApiServices(operations, publisher, registry, access, group, new FakeGroup()),
+                new ApiServices(operations, publisher, registry, access, group, enrolment),
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 
