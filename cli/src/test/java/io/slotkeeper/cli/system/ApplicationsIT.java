@@ -85,8 +85,7 @@ class ApplicationsIT {
     void noApplicationHearsOfASwitchover(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
             applications.judge("switchover", LONGEST_GAP, () -> {
-                assertThat(cluster.rest().promoteNow("switchover", "s1", "").status())
-                        .isEqualTo(200);
+                Promote.bySwitchover(cluster.rest(), "s1");
                 cluster.heal();
             });
         }
@@ -101,9 +100,7 @@ class ApplicationsIT {
                         cluster,
                         stranger.address() + ","
                                 + cluster.server(cluster.primary("s1")).address())) {
-            applications.judge("coordinators of others", LONGEST_GAP, () -> assertThat(
-                            cluster.rest().promoteNow("switchover", "s3", "").status())
-                    .isEqualTo(200));
+            applications.judge("coordinators of others", LONGEST_GAP, () -> Promote.bySwitchover(cluster.rest(), "s3"));
         } finally {
             FreePorts.release(nobody);
         }
@@ -205,8 +202,7 @@ class ApplicationsIT {
                 SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + nobody, "127.0.0.1:" + cluster.httpPort()))) {
             SlotMap first = slots.awaitMap(SystemCluster.SOON);
             slots.addListener(map -> versions.add(map.version()));
-            assertThat(cluster.rest().promoteNow("switchover", "s1", "").status())
-                    .isEqualTo(200);
+            Promote.bySwitchover(cluster.rest(), "s1");
             long last = cluster.version();
             Await.until(SystemCluster.SOON, () -> "version " + last + " in " + versions, () -> versions.contains(last));
             AtomicInteger expected = new AtomicInteger((int) first.version());

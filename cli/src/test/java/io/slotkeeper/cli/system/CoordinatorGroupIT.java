@@ -122,7 +122,8 @@ class CoordinatorGroupIT {
         try (WriteLoad load = cluster.load(2)) {
             for (String id : cluster.coordinatorIds()) {
                 restart(id);
-                switchOverThrough(id);
+                // Whether or not it leads: a follower forwards.
+                Promote.bySwitchover(cluster.rest(id), "s2");
             }
             cluster.awaitHealthy();
             History writes = load.stop();
@@ -154,17 +155,6 @@ class CoordinatorGroupIT {
         System.out.printf(
                 "%s stopped in %.0f ms, started in %.0f ms%n",
                 id, (stopped - begin) / 1e6, (System.nanoTime() - stopped) / 1e6);
-    }
-
-    /** Whether or not it leads: a follower forwards. */
-    private static void switchOverThrough(String id) {
-        Await.until(SystemCluster.SOON, () -> "a switchover through " + id, () -> {
-            Rest.Answer answer = cluster.rest(id).promoteNow("switchover", "s2", "");
-            assertThat(answer.status() == 200 || answer.code().equals("REPLICA_NOT_IN_SYNC"))
-                    .as(answer.toString())
-                    .isTrue();
-            return answer.status() == 200;
-        });
     }
 
     /** The leader's answer can be there before the record that it tells of. */
@@ -289,10 +279,8 @@ class CoordinatorGroupIT {
                 Await.pass(begin, BETWEEN_KILLS);
             }
         });
-        Rest.Answer answer = cluster.rest().promoteNow("switchover", "s1", "");
-        assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
         // Of the answer: a coordinator that has just started may be asked, and be behind.
-        long last = answer.body().path("version").asLong();
+        long last = Promote.bySwitchover(cluster.rest(), "s1").path("version").asLong();
         Await.until(SystemCluster.SOON, () -> "version " + last + " in " + seen, () -> seen.contains(last));
         stopped.set(true);
         reader.join();

@@ -56,8 +56,7 @@ class CoordinatorLossIT {
     /** Ends in a switchover, whose last figure comes a moment after it. */
     private static List<JsonNode> historyWithAPromotion(SystemCluster cluster) {
         long before = cluster.historyEnd();
-        Rest.Answer answer = cluster.rest().promoteNow("switchover", "s1", "");
-        assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+        Promote.bySwitchover(cluster.rest(), "s1");
         Await.asserted(SystemCluster.SOON, () -> assertThat(
                         cluster.awaitHistory(before, "s1", "PRIMARY_ACTIVATED", "SWITCHOVER_REQUESTED")
                                 .path("figures")

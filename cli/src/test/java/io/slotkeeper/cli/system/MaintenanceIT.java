@@ -56,8 +56,7 @@ class MaintenanceIT {
                     .isTrue();
         }
         assertThat(node(cluster, drained).path("drained").asBoolean()).isFalse();
-        Rest.Answer back = cluster.rest().promoteNow("switchover", "s2", "{\"to\":\"" + drained + "\"}");
-        assertThat(back.status()).as(back.toString()).isEqualTo(200);
+        Promote.bySwitchover(cluster.rest(), "s2", drained);
     }
 
     private static JsonNode node(SystemCluster cluster, String agent) {

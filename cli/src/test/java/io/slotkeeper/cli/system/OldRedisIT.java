@@ -70,8 +70,7 @@ class OldRedisIT implements PrintLogs.Source {
         String heir = cluster.replicas("s1").get(0);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            Rest.Answer answer = cluster.rest().promoteNow("switchover", "s1", "");
-            assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+            Promote.bySwitchover(cluster.rest(), "s1");
             load.awaitMore(100, SystemCluster.SOON);
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
             assertThat(report.clean()).as(report.toString()).isTrue();

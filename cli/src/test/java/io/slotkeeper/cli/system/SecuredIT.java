@@ -77,8 +77,7 @@ class SecuredIT implements PrintLogs.Source {
             load.awaitMore(100, SystemCluster.SOON);
             for (String heir : List.copyOf(cluster.replicas("s1"))) {
                 cluster.awaitHealthy();
-                Rest.Answer answer = cluster.rest().promoteNow("switchover", "s1", "{\"to\":\"" + heir + "\"}");
-                assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+                Promote.bySwitchover(cluster.rest(), "s1", heir);
                 assertThat(cluster.primary("s1")).isEqualTo(heir);
             }
             cluster.awaitHealthy();
@@ -97,8 +96,7 @@ class SecuredIT implements PrintLogs.Source {
             changePassword(NEXT, SECRET);
             cluster.awaitHealthy();
             String heir = cluster.replicas("s1").get(0);
-            Rest.Answer answer = cluster.rest().promoteNow("switchover", "s1", "{\"to\":\"" + heir + "\"}");
-            assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+            Promote.bySwitchover(cluster.rest(), "s1", heir);
             load.awaitMore(100, SystemCluster.SOON);
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();

@@ -7,7 +7,6 @@ import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,8 +19,6 @@ import redis.clients.jedis.JedisPubSub;
 class StreamIT {
     private static final int PROMOTIONS = 50;
     private static final int FAILOVER_EVERY = 10;
-    private static final Set<String> NOT_YET = Set.of(
-            "REPLICA_NOT_IN_SYNC", "NO_ELIGIBLE_REPLICA", "REPLICA_DOWN", "PRIMARY_DOWN", "OPERATION_IN_PROGRESS");
 
     @Test
     void aReaderThatReconnectsWithSinceSeesEveryVersionOnce(SystemCluster cluster) {
@@ -31,7 +28,12 @@ class StreamIT {
                 CompletableFuture.supplyAsync(() -> readInPieces(cluster, first, stopped));
         try (FrameRecorder steady = cluster.stream()) {
             for (int i = 0; i < PROMOTIONS; i++) {
-                promote(cluster, i % FAILOVER_EVERY == 0 ? "failover" : "switchover", "s" + (1 + i % 3));
+                String shard = "s" + (1 + i % 3);
+                if (i % FAILOVER_EVERY == 0) {
+                    Promote.byFailover(cluster.rest(), shard);
+                } else {
+                    Promote.bySwitchover(cluster.rest(), shard);
+                }
             }
             cluster.awaitHealthy();
             long last = cluster.version();
@@ -72,16 +74,6 @@ class StreamIT {
         return all;
     }
 
-    private static void promote(SystemCluster cluster, String kind, String shard) {
-        Await.until(SystemCluster.SOON, () -> kind + " of " + shard + ": " + cluster.shard(shard), () -> {
-            Rest.Answer answer = cluster.rest().promoteNow(kind, shard, "");
-            assertThat(answer.status() == 200 || NOT_YET.contains(answer.code()))
-                    .as(answer.toString())
-                    .isTrue();
-            return answer.status() == 200;
-        });
-    }
-
     @Test
     void anUnchangedMapIsNotSentAgain(SystemCluster cluster) {
         Rest.Answer full = cluster.rest().exchange("/v1/slots");
@@ -91,7 +83,7 @@ class StreamIT {
         assertThat(same.status()).isEqualTo(304);
         assertThat(same.body()).isNull();
 
-        promote(cluster, "switchover", "s1");
+        Promote.bySwitchover(cluster.rest(), "s1");
         Rest.Answer changed = cluster.rest().exchange("/v1/slots", "If-None-Match", tag);
         assertThat(changed.status()).isEqualTo(200);
         assertThat(changed.body().path("version").asLong())
@@ -126,8 +118,8 @@ class StreamIT {
             try (RedisProbe publisher = cluster.probe(cluster.primary("s1"))) {
                 publisher.command("CLIENT", "PAUSE", "60000", "WRITE");
             }
-            promote(cluster, "switchover", "s2");
-            promote(cluster, "switchover", "s1");
+            Promote.bySwitchover(cluster.rest(), "s2");
+            Promote.bySwitchover(cluster.rest(), "s1");
             long last = cluster.version();
             Await.until(SystemCluster.SOON, heard::toString, () -> heard.stream()
                     .anyMatch(frame -> FrameRecorder.versionOf(frame) == last));

@@ -9,7 +9,6 @@ import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.Percentiles;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -43,15 +42,10 @@ class SwitchoverIT {
     /** Names the target by agent or not at all; returns the milliseconds of paused writes. */
     private static double switchOver(SystemCluster cluster, String shard, boolean named) {
         String heir = cluster.replicas(shard).get(0);
-        String body = named ? "{\"to\":\"" + heir + "\"}" : "";
-        Rest.Answer answer =
-                Await.value(SystemCluster.SOON, () -> "a switchover of " + shard + " to " + heir, () -> Optional.of(
-                                cluster.rest().promoteNow("switchover", shard, body))
-                        .filter(a -> !a.code().equals("REPLICA_NOT_IN_SYNC")
-                                && !a.code().equals("NO_ELIGIBLE_REPLICA")));
-        assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
-        assertThat(answer.body().path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
-        return answer.body().path("blockedMillis").asDouble();
+        JsonNode answer =
+                named ? Promote.bySwitchover(cluster.rest(), shard, heir) : Promote.bySwitchover(cluster.rest(), shard);
+        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
+        return answer.path("blockedMillis").asDouble();
     }
 
     @Test

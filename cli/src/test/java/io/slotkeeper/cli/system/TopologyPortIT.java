@@ -103,7 +103,7 @@ class TopologyPortIT {
             RedisAdvancedClusterCommands<String, String> commands =
                     client.connect().sync();
             KEYS.forEach(key -> commands.set(key, "lettuce"));
-            cluster.rest().promoteNow("switchover", "s2", "");
+            Promote.bySwitchover(cluster.rest(), "s2");
             String primary = cluster.nodeId(cluster.primary("s2"));
             Await.until(
                     SystemCluster.SOON,

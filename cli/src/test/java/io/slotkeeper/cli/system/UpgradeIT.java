@@ -19,9 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeIT {
     private static final int DAYS = 30;
     /** Right after a switchover the former primary has yet to follow; an agent that has just started has yet to tell of its node. */
-    private static final List<String> NOT_YET = List.of("REPLICA_NOT_IN_SYNC", "NO_ELIGIBLE_REPLICA", "PRIMARY_DOWN");
-
     private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
+
     private static final List<String> AGENTS = List.of("a1", "a2");
 
     @Test
@@ -54,7 +53,7 @@ class UpgradeIT {
             for (String part : parts) {
                 cluster.replace(part, next, words);
                 cluster.awaitHealthy();
-                COORDINATORS.forEach(id -> switchOverThrough(cluster, id));
+                COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
             }
             load.awaitMore(100, SystemCluster.SOON);
             assertUnharmed(cluster, load);
@@ -66,16 +65,6 @@ class UpgradeIT {
         assertThat(writes.errors()).isEmpty();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
         assertThat(report.clean()).as(report.toString()).isTrue();
-    }
-
-    private static void switchOverThrough(SystemCluster cluster, String coordinator) {
-        Await.until(SystemCluster.SOON, () -> "a switchover through " + coordinator, () -> {
-            Rest.Answer answer = cluster.rest(coordinator).promoteNow("switchover", "s1", "");
-            assertThat(answer.status() == 200 || NOT_YET.contains(answer.code()))
-                    .as(answer.toString())
-                    .isTrue();
-            return answer.status() == 200;
-        });
     }
 
     private static void failOver(SystemCluster cluster) {
@@ -105,7 +94,7 @@ class UpgradeIT {
             }
             AGENTS.forEach(name -> cluster.replace(name, Release.THIS, agent));
             cluster.awaitHealthy();
-            COORDINATORS.forEach(id -> switchOverThrough(cluster, id));
+            COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
             load.awaitMore(100, SystemCluster.SOON);
             assertUnharmed(cluster, load);
             failOver(cluster);

@@ -19,13 +19,7 @@ record Zone(SystemCluster cluster, List<String> coordinators, List<String> agent
         if (agents.contains(cluster.primary(shard))) {
             return;
         }
-        Await.until(SystemCluster.SOON, () -> "a switchover of " + shard, () -> {
-            Rest.Answer answer = cluster.rest().promoteNow("switchover", shard, "");
-            assertThat(answer.status() == 200 || answer.code().equals("REPLICA_NOT_IN_SYNC"))
-                    .as(answer.toString())
-                    .isTrue();
-            return answer.status() == 200;
-        });
+        Promote.bySwitchover(cluster.rest(), shard);
         Await.asserted(SystemCluster.SOON, () -> assertThat(agents).contains(cluster.primary(shard)));
     }
 

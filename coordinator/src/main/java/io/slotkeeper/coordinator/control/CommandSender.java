@@ -6,9 +6,11 @@ import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.OrderType;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Sends commands to agents and reports each one's outcome exactly once. Runs on the control loop's context. */
 record CommandSender(Lines lines, Consumer<ControlEvent> loop) {
@@ -36,7 +38,11 @@ record CommandSender(Lines lines, Consumer<ControlEvent> loop) {
 
     private void lost(Effect.Send effect, Throwable cause) {
         boolean delivered = !LineException.isUndelivered(cause);
-        LOG.debug("Command {} to {} is lost: {}", effect.command().id(), effect.agent(), cause.getMessage());
+        OrderType type = effect.command().order().type();
+        // The history does not tell an agent that is late from a connection that broke. Reports are asked for again and
+        // again.
+        LOG.atLevel(delivered && type != OrderType.REPORT ? Level.INFO : Level.DEBUG)
+                .log("Order {} to {} is lost: {}", type, effect.agent(), cause.getMessage());
         loop.accept(new ControlEvent.CommandLost(effect.command().id(), delivered));
     }
 }
