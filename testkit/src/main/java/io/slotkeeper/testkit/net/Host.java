@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param name unique in its network
  * @param address IPv4
  * @param namespace as {@code ip netns} names it; empty for the host that is the JVM's own network
- * @param device the interface with the address, as the host sees it
+ * @param device the interface towards the switch, as the host sees it
  */
 public record Host(String name, String address, Optional<String> namespace, String device) {
     /** What to put before a command so that it runs on this host. The pid stays that of the process started. */

@@ -43,11 +43,34 @@ final class Switch {
     void connect(Host host) {
         Shell.run(host.tool(
                 "ip", "link", "add", host.device(), "type", "veth", "peer", "name", port(host), "netns", namespace));
-        host.namespace().ifPresent(name -> Shell.run(host.tool("ip", "link", "set", "lo", "up")));
-        Shell.run(host.tool("ip", "addr", "add", host.address() + "/24", "dev", host.device()));
-        Shell.run(host.tool("ip", "link", "set", "dev", host.device(), "up"));
+        if (host.namespace().isPresent()) {
+            giveAddress(host);
+        } else {
+            giveRoutes(host);
+        }
         ip("link", "set", "dev", port(host), "master", MAIN);
         ip("link", "set", "dev", port(host), "up");
+    }
+
+    private static void giveAddress(Host host) {
+        Shell.run(host.tool("ip", "link", "set", "lo", "up"));
+        Shell.run(host.tool("ip", "addr", "add", host.address() + "/24", "dev", host.device()));
+        Shell.run(host.tool("ip", "link", "set", "dev", host.device(), "up"));
+    }
+
+    /**
+     * The machine itself takes its packets by a local route, and gets no address, not of IPv6 either: whenever one comes or goes, Chromium
+     * fails all requests that wait for a connection, also those of tests that run beside this one.
+     */
+    private static void giveRoutes(Host host) {
+        String device = host.device();
+        String address = host.address();
+        String subnet = address.substring(0, address.lastIndexOf('.')) + ".0/24";
+        // A kernel without IPv6 refuses it.
+        Shell.attempt(host.tool("ip", "link", "set", "dev", device, "addrgenmode", "none"));
+        Shell.run(host.tool("ip", "link", "set", "dev", device, "up"));
+        Shell.run(host.tool("ip", "route", "add", "local", address, "dev", device));
+        Shell.run(host.tool("ip", "route", "add", subnet, "dev", device, "src", address));
     }
 
     long cut(Collection<Host> alone) {

@@ -64,6 +64,14 @@ class TestNetworkIT {
         assertThat(arrows()).isEqualTo(without());
     }
 
+    /** Browsers of other tests would lose requests. */
+    @Test
+    void theMachineItselfGetsNoAddress() {
+        Host machine = network.outside();
+        Shell.Result shown = Shell.attempt(machine.tool("ip", "addr", "show", "dev", machine.device()));
+        assertThat(shown.output()).contains(machine.device() + "@").doesNotContain("inet");
+    }
+
     @Test
     void aHostThatIsCutIsAlone() {
         network.cut(a());
