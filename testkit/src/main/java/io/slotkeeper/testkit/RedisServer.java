@@ -28,6 +28,9 @@ public final class RedisServer implements AutoCloseable {
     private final RedisServerOptions options;
     private volatile Process process;
 
+    /** The latest process got a SIGKILL that nobody has waited for. */
+    private volatile boolean killed;
+
     /** Nothing is started or written yet. */
     public RedisServer(RedisBinary binary, RedisServerOptions options) {
         this.binary = binary;
@@ -35,12 +38,16 @@ public final class RedisServer implements AutoCloseable {
     }
 
     /**
-     * Writes redis.conf and starts the process; returns before it answers.
+     * Writes redis.conf and starts the process, once one that was killed is gone; returns before it answers.
      *
      * @throws RedisProcessException if a port is taken, the directory cannot be written or the binary not run
      * @throws IllegalStateException if it runs already
      */
     public synchronized RedisServer start() {
+        if (killed) {
+            awaitEnd();
+            killed = false;
+        }
         if (isAlive()) {
             throw new IllegalStateException("redis-server on port " + port() + " runs already, pid " + pid());
         }
@@ -132,6 +139,7 @@ public final class RedisServer implements AutoCloseable {
     public long kill9() {
         long now = System.nanoTime();
         started().destroyForcibly();
+        killed = true;
         return now;
     }
 

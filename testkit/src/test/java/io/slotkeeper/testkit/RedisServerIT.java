@@ -68,6 +68,14 @@ class RedisServerIT {
         assertHolds(id, 0);
     }
 
+    @Test
+    void startsAgainRightAfterAKill() {
+        server.start().awaitAnswering(TIMEOUT);
+        long first = server.pid();
+        server.kill9();
+        assertThat(server.start().awaitAnswering(TIMEOUT).pid()).isNotEqualTo(first);
+    }
+
     /** As a child does that the killed process forked to save: it holds its ports until it gets to run. */
     @Test
     void aRestartWaitsForThePortsOfTheKilledProcess() throws Exception {
