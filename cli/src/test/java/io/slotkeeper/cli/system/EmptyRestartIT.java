@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PrintLogs.class)
 class EmptyRestartIT implements PrintLogs.Source {
     private static final Duration LONGER_THAN_A_SYNC = Duration.ofSeconds(7);
+    private static final String DEFAULT_DELAY = "5";
 
     private SystemCluster cluster;
 
@@ -63,14 +64,28 @@ class EmptyRestartIT implements PrintLogs.Source {
         History history = write();
         String primary = cluster.primary("s2");
         String replica = cluster.replicas("s2").get(0);
-        cluster.agents().restartEmpty(primary, options -> options.withSyncGuard(false));
+        restartUnguarded(primary, replica, UnaryOperator.identity());
         assertReplaced("s2", replica, history);
         // And with replication that does not wait for more replicas, as Redis 6.2 has it by default.
-        cluster.agents()
-                .restartEmpty(replica, options -> options.withSyncGuard(false).withLine("repl-diskless-sync no"));
+        restartUnguarded(replica, primary, options -> options.withLine("repl-diskless-sync no"));
         assertReplaced("s2", primary, history);
         cluster.server(replica).close();
         cluster.agents().restartEmpty(replica, options -> RedisServerOptions.in(options.directory(), options.port()));
+    }
+
+    /** Nothing protects a replica that is back before the primary's agent is: a wrong password keeps it away for so long. */
+    private void restartUnguarded(String primary, String replica, UnaryOperator<RedisServerOptions> change) {
+        try (RedisProbe follower = cluster.probe(replica)) {
+            follower.command("CONFIG", "SET", "masterauth", "not yet");
+            cluster.agents().restartEmpty(primary, options -> change.apply(options.withSyncGuard(false)));
+            Await.asserted(SystemCluster.SOON, () -> {
+                try (RedisProbe restarted = cluster.probe(primary)) {
+                    assertThat(restarted.config("repl-diskless-sync")).isEqualTo("yes");
+                    assertThat(restarted.config("repl-diskless-sync-delay")).isNotEqualTo(DEFAULT_DELAY);
+                }
+            });
+            follower.command("CONFIG", "SET", "masterauth", "");
+        }
     }
 
     @Test

@@ -348,6 +348,7 @@ final class FailoverRun extends PromotionRun {
     private void finish() {
         promoteSent.ifPresent(sent -> figure("promoteMicros", context.now().microsSince(sent.nanos())));
         activate();
+        EmptySuccessor.tellOf(context, shard.id(), candidate, former);
     }
 
     private void promotionEnded(CommandOutcome outcome) {

@@ -8,7 +8,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the history says of a primary that restarts and is not replaced. */
+/** What the history says of a primary that restarts, and whose data no other node has. */
 class RestartedPrimaryScenarioTest {
     @Test
     void writesAfterItsDumpAreSaidToBeLostWhenNoReplicaHasThem() {
@@ -71,6 +71,44 @@ class RestartedPrimaryScenarioTest {
 
         assertThat(replica.node().keys()).isEqualTo(primary.node().keys()).isPositive();
         assertThat(restarts(cluster)).isEmpty();
+    }
+
+    /** As without the sync guard, before the primary's agent has connected. */
+    @Test
+    void aReplicaThatHasCopiedTheEmptyPrimaryUnseenIsToldOf() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+        long keys = primary.node().keys();
+
+        cluster.redis().feedAtOnce();
+        cluster.restartUnseen(primary, true);
+        cluster.run(10_000);
+
+        assertThat(cluster.primaryOf("s1")).isSameAs(replica);
+        assertThat(restarts(cluster)).singleElement().asString().contains("the " + keys + " keys of shard s1 are lost");
+    }
+
+    @Test
+    void anEarlierRestartIsNotToldOfAgainWhenAnEmptyShardFailsOver() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+        cluster.crash(replica);
+        cluster.restartUnseen(primary, true);
+        cluster.start(replica, true);
+        cluster.run(90_000);
+        assertThat(restarts(cluster)).hasSize(1);
+
+        cluster.crash(primary);
+        cluster.run(5000);
+
+        assertThat(cluster.primaryOf("s1")).isSameAs(replica);
+        assertThat(restarts(cluster)).hasSize(1);
     }
 
     private static List<String> restarts(StagedCluster cluster) {
