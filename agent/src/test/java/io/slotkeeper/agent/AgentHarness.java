@@ -236,7 +236,11 @@ final class AgentHarness implements AutoCloseable {
     }
 
     CommandReply promoted(int index, SlotSet slots, String harmlessRun) {
-        Order order = new Order.Promote(slots, 0, harmlessRun, LeaseTiming.defaults());
+        return promoted(index, new Order.Promote(slots, 0, harmlessRun, LeaseTiming.defaults()));
+    }
+
+    /** Repeats the order while the agent is bound by a promise; it gives one whenever the primary's lease comes late. */
+    CommandReply promoted(int index, Order order) {
         return Awaitility.await()
                 .atMost(PATIENCE)
                 .pollInterval((count, previous) -> Duration.ofMillis(Math.min(50, 5L * count)))

@@ -372,27 +372,36 @@ class AgentIT {
     void isNotPromotedWithTheSlotsOfAnotherShardNorByTheOffsetOfAnotherHistory(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
-            CommandReply greedy = harness.order(1, promotion(SlotSet.parse("100-200"), 0, ""));
+            CommandReply greedy = harness.order(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
             assertThat(greedy.result()).isEqualTo(Result.FAILED);
             assertThat(greedy.text()).contains("has not heard yet that slots 100-200 belong to another shard");
 
             CommandReply other = harness.order(
                     1,
-                    promotion(SlotSet.empty(), 1, "0".repeat(40)),
+                    promotion(harness, SlotSet.empty(), 1, "0".repeat(40)),
                     new Guard(harness.term, "s1", 1, System.nanoTime() + 2_000_000_000L));
             assertThat(other.result()).isEqualTo(Result.FAILED);
             assertThat(other.text()).contains("of history 000");
             assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
 
             String history = harness.view(0).replicationId();
-            assertThat(harness.order(1, promotion(SlotSet.empty(), 1, history)).result())
+            assertThat(harness.order(1, promotion(harness, SlotSet.empty(), 1, history))
+                            .result())
                     .isEqualTo(Result.DONE);
         }
     }
 
-    private static Order promotion(SlotSet others, long offset, String history) {
+    /** A promise to the primary, whose lease may come late on a busy machine, is no obstacle to it. */
+    private static Order promotion(AgentHarness harness, SlotSet others, long offset, String history) {
         return new Order.Promote(
-                SlotSet.all(), others, offset, history, "", LeaseTiming.defaults(), List.of(), List.of());
+                SlotSet.all(),
+                others,
+                offset,
+                history,
+                harness.view(0).runId(),
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of());
     }
 
     @ParameterizedTest
@@ -408,8 +417,11 @@ class AgentIT {
                     probe.command("SET", "key" + i, "value");
                 }
                 harness.awaitView(1, view -> view.keys() == 100);
+                // Nothing protects a replica that is back before the primary's agent is.
+                replica.command("CONFIG", "SET", "masterauth", "not yet");
                 harness.redis.server(0).restartEmpty();
                 harness.awaitView(0, view -> view.role() == NodeRole.PRIMARY && view.keys() == 0 && view.syncHeld());
+                replica.command("CONFIG", "SET", "masterauth", "");
                 // The replica's link is up again and asks for a full copy, which it does not get.
                 harness.awaitView(1, view -> !view.linkUp());
                 Awaitility.await()

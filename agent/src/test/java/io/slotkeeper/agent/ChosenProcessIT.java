@@ -9,7 +9,6 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** An order to promote is for one process of a real server. */
@@ -35,7 +34,6 @@ class ChosenProcessIT {
         }
     }
 
-    /** An agent that has just started wants to be asked again. */
     private static CommandReply promote(AgentHarness harness, String runId) {
         Order order = new Order.Promote(
                 SlotSet.all(),
@@ -46,7 +44,6 @@ class ChosenProcessIT {
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of());
-        return Awaitility.await()
-                .until(() -> harness.order(1, order), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
+        return harness.promoted(1, order);
     }
 }

@@ -183,8 +183,6 @@ class ConfigEpochIT {
     private static void promote(AgentHarness harness, String run, FormerPrimary former) {
         Order order = new Order.Promote(
                 SlotSet.all(), SlotSet.empty(), 0, "", run, LeaseTiming.defaults(), List.of(), List.of(former));
-        Result result =
-                Awaitility.await().until(() -> harness.order(1, order).result(), r -> r != Result.REFUSED_PROMISED);
-        assertThat(result).isEqualTo(Result.DONE);
+        assertThat(harness.promoted(1, order).result()).isEqualTo(Result.DONE);
     }
 }
