@@ -16,8 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,12 +87,12 @@ class CoordinatorGroupIT {
                     () -> browser.all(".coordinators a").size() == 2);
             browser.run("sessionStorage.setItem('slotkeeper-token', 'brought-along/+==')");
             cluster.coordinator(lost).terminateForcibly();
-            Await.until(
-                    SystemCluster.SOON,
-                    browser::text,
-                    () -> !browser.run("return location.origin")
-                                    .equals(cluster.rest(lost).base())
-                            && browser.text().contains("Shards (2)"));
+            // A question to a page that is being left fails.
+            Awaitility.await().atMost(SystemCluster.SOON).ignoreExceptions().untilAsserted(() -> {
+                assertThat(browser.run("return location.origin"))
+                        .isNotEqualTo(cluster.rest(lost).base());
+                assertThat(browser.text()).contains("Shards (2)");
+            });
             assertThat(browser.run("return sessionStorage.getItem('slotkeeper-token')"))
                     .isEqualTo("brought-along/+==");
             assertThat(browser.run("return location.pathname")).isEqualTo("/");
@@ -141,8 +143,10 @@ class CoordinatorGroupIT {
                         LongStream.rangeClosed(version + 1, last).boxed().toList());
         assertThat(cluster.history(history))
                 .extracting(entry -> entry.path("code").asText())
-                .as("a new primary may be told to feed its replicas, and on a slow machine leases get longer")
-                .isSubsetOf("SWITCHOVER_REQUESTED", "SYNC_HELD", "LEASE_LONGER", "LEASE_SHORTER");
+                .as(
+                        "a new primary may be told to feed its replicas, and on a slow machine leases get longer and a switchover is undone")
+                .isSubsetOf(
+                        "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD", "LEASE_LONGER", "LEASE_SHORTER");
     }
 
     private static void restart(String id) {
@@ -160,30 +164,64 @@ class CoordinatorGroupIT {
     /** The leader's answer can be there before the record that it tells of. */
     @Test
     void aFollowerShowsAtOnceWhatWasDoneThroughIt() {
-        Rest follower = cluster.rest(cluster.followers().get(0));
-        for (int i = 0; i < 20; i++) {
-            assertThat(follower.post("/v1/pause", "{\"forMillis\":60000}").status())
-                    .isEqualTo(200);
-            assertThat(follower.get("/v1/status").path("pauses")).hasSize(1);
-            assertThat(follower.post("/v1/resume", "{}").status()).isEqualTo(200);
-            assertThat(follower.get("/v1/status").path("pauses")).isEmpty();
-        }
+        throughAFollower(follower -> {
+            for (int i = 0; i < 20; i++) {
+                assertThat(follower.post("/v1/pause", "{\"forMillis\":60000}").status())
+                        .isEqualTo(200);
+                assertThat(follower.get("/v1/status").path("pauses")).hasSize(1);
+                assertThat(follower.post("/v1/resume", "{}").status()).isEqualTo(200);
+                assertThat(follower.get("/v1/status").path("pauses")).isEmpty();
+            }
+        });
     }
 
     @Test
     void aFollowerKnowsTheOperationThatWasBegunThroughIt() {
-        Rest follower = cluster.rest(cluster.followers().get(0));
-        for (String shard : List.of("s2", "s1", "s2", "s1", "s2", "s1")) {
-            Rest.Answer begun =
-                    follower.post("/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"" + shard + "\"}");
-            assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
-            String operation = "/v1/operations/" + begun.body().path("id").asLong();
-            assertThat(follower.exchange(operation).status()).isEqualTo(200);
+        throughAFollower(follower -> {
+            // An attempt before may have begun one.
             Await.until(
                     SystemCluster.SOON,
-                    () -> follower.get(operation).toString(),
-                    () -> follower.get(operation).path("state").asText().equals("done"));
+                    () -> "the end of " + follower.get("/v1/operations"),
+                    () -> follower.get("/v1/operations").findValuesAsText("state").stream()
+                            .allMatch("done"::equals));
+            for (int i = 0; i < 6; i++) {
+                String shard = ClusterByRest.inSlots(follower.get("/v1/shards/s1"), 7) ? "s2" : "s1";
+                Rest.Answer begun = follower.post(
+                        "/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"" + shard + "\"}");
+                assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
+                String operation = "/v1/operations/" + begun.body().path("id").asLong();
+                assertThat(follower.exchange(operation).status()).isEqualTo(200);
+                Await.until(
+                        SystemCluster.SOON,
+                        () -> follower.get(operation).toString(),
+                        () -> follower.get(operation).path("state").asText().equals("done"));
+            }
+        });
+    }
+
+    /**
+     * For what holds while the leader stays. One that a busy machine does not run for 300 ms is voted out, and the outcome of a request
+     * is rightly unknown then: only in that case there is a second attempt.
+     */
+    private static void throughAFollower(Consumer<Rest> requests) {
+        long before = endsOfLeaderships();
+        try {
+            requests.accept(cluster.rest(cluster.followers().get(0)));
+        } catch (AssertionError e) {
+            cluster.awaitHealthy();
+            if (endsOfLeaderships() == before) {
+                throw e;
+            }
+            System.out.println("An election came between: " + e.getMessage());
+            requests.accept(cluster.rest(cluster.followers().get(0)));
         }
+    }
+
+    private static long endsOfLeaderships() {
+        return cluster.coordinatorIds().stream()
+                .flatMap(id -> cluster.coordinator(id).output().lines())
+                .filter(line -> line.matches(".*Leadership of term \\d+ is over.*"))
+                .count();
     }
 
     @Test

@@ -35,11 +35,10 @@ class GroupChangeIT implements PrintLogs.Source {
             failOver();
             loseTheLeader();
             remove(cluster.leader());
-            String last = cluster.leader();
             remove(cluster.followers().get(0));
             failOver();
             assertThat(cluster.cli("coordinator", "list").out())
-                    .contains(last, "leads")
+                    .contains(cluster.leader(), "leads")
                     .doesNotContain("votes");
         });
     }

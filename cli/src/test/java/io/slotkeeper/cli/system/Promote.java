@@ -9,14 +9,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Has a replica promoted as an operator would: asks again after an answer which says that nothing has changed. A busy machine brings such
- * answers about at any time: an agent was not heard lately, or a step has outlasted the two seconds of a switchover.
+ * answers about at any time: an agent was not heard lately, a leader was voted out, or a step has outlasted the two seconds of a switchover.
  */
 final class Promote {
     private static final Set<String> NOT_YET = Set.of(
-            "REPLICA_NOT_IN_SYNC", "NO_ELIGIBLE_REPLICA", "REPLICA_DOWN", "PRIMARY_DOWN", "OPERATION_IN_PROGRESS");
+            "REPLICA_NOT_IN_SYNC",
+            "NO_ELIGIBLE_REPLICA",
+            "REPLICA_DOWN",
+            "PRIMARY_DOWN",
+            "OPERATION_IN_PROGRESS",
+            "NOT_LEADER");
 
     /** More in a row are no chance. */
-    private static final int MOST_UNDONE = 1;
+    private static final int MOST_MISHAPS = 1;
 
     private Promote() {}
 
@@ -35,13 +40,16 @@ final class Promote {
     }
 
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
-        AtomicInteger undone = new AtomicInteger();
+        AtomicInteger mishaps = new AtomicInteger();
         return Await.value(SystemCluster.SOON, () -> "a " + kind + " of " + rest.get("/v1/shards/" + shard), () -> {
             Rest.Answer answer = rest.promoteNow(kind, shard, body);
             if (answer.status() == 200) {
                 return Optional.of(answer.body());
             }
-            if (isUndone(answer) && undone.incrementAndGet() <= MOST_UNDONE) {
+            // Where any replica will do, so does a second promotion.
+            boolean mishap =
+                    isUndone(answer) || (body.isEmpty() && answer.code().equals("OUTCOME_UNKNOWN"));
+            if (mishap && mishaps.incrementAndGet() <= MOST_MISHAPS) {
                 System.out.println("Asking once more after " + answer);
             } else {
                 assertThat(answer.code()).as(answer.toString()).isIn(NOT_YET);
