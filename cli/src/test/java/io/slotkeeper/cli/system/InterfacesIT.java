@@ -23,14 +23,14 @@ class InterfacesIT {
     @Test
     void commandLine(SystemCluster cluster) {
         String heir = cluster.nodeId(cluster.replicas("s1").get(0));
-        CommandResult switched = cluster.cli("switchover", "s1", "-o", "json");
+        CommandResult switched = Promote.byCommand(cluster, "switchover", "s1", "-o", "json");
         assertThat(switched.code()).as(switched.toString()).isZero();
         assertThat(switched.json().path("primary").path("id").asText()).isEqualTo(heir);
         assertThat(switched.json().has("blockedMillis")).isTrue();
 
         cluster.awaitHealthy();
         String back = cluster.replicas("s1").get(0);
-        CommandResult failed = cluster.cli("failover", "s1", "--to", back, "-o", "json");
+        CommandResult failed = Promote.byCommand(cluster, "failover", "s1", "--to", back, "-o", "json");
         assertThat(failed.code()).as(failed.toString()).isZero();
         assertThat(failed.json().path("primary").path("id").asText()).isEqualTo(cluster.nodeId(back));
 
@@ -59,9 +59,11 @@ class InterfacesIT {
     @Test
     void restFailoverOfAHealthyPrimary(SystemCluster cluster) {
         String heir = cluster.replicas("s2").get(0);
-        Rest.Answer answer = cluster.rest().promoteNow("failover", "s2", "");
-        assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
-        assertThat(answer.body().path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
+        assertThat(Promote.byFailover(cluster.rest(), "s2")
+                        .path("primary")
+                        .path("id")
+                        .asText())
+                .isEqualTo(cluster.nodeId(heir));
         cluster.awaitHealthy();
     }
 

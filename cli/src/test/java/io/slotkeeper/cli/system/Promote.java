@@ -39,6 +39,12 @@ final class Promote {
         return by("failover", rest, shard, "");
     }
 
+    /** By a command that promotes; returns how it ended once it was not put off. */
+    static CommandResult byCommand(SystemCluster cluster, String... words) {
+        return Await.value(SystemCluster.SOON, () -> String.join(" ", words), () -> Optional.of(cluster.cli(words))
+                .filter(result -> result.code() == 0 || NOT_YET.stream().noneMatch(result.toString()::contains)));
+    }
+
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
         AtomicInteger mishaps = new AtomicInteger();
         return Await.value(SystemCluster.SOON, () -> "a " + kind + " of " + rest.get("/v1/shards/" + shard), () -> {

@@ -50,7 +50,7 @@ class ScalingIT {
 
             CommandResult primary = cluster.cli("remove-replica", cluster.primary("s1"));
             assertThat(primary.toString()).contains("NODE_IS_PRIMARY").contains("switchover s1");
-            done(cluster.cli("switchover", "s1", "--to", "a5"), "");
+            done(Promote.byCommand(cluster, "switchover", "s1", "--to", "a5"), "");
             String former = cluster.replicas("s1").get(0);
             done(cluster.cli("remove-replica", former, "-o", "json"), "done");
             assertThat(cluster.replicas("s1")).hasSize(1).doesNotContain(former);
