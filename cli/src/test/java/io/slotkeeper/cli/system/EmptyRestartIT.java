@@ -160,6 +160,8 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
         awaitReplicated();
         cluster.server(former).kill9();
+        Await.asserted(
+                SystemCluster.SOON, () -> assertThat(cluster.primary("s2")).isEqualTo(heir));
         History history = write(60);
         cluster.server(former).restart().awaitAnswering(SystemCluster.SOON);
         cluster.heal();
