@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -238,16 +239,23 @@ class CoordinatorGroupIT {
             assertThat(replacement.output()).contains("has replaced the lost one and votes");
             assertThat(cluster.rest(lost).get("/v1/slots").path("version").asLong())
                     .isEqualTo(version);
-            String leader = cluster.leader();
-            cluster.coordinator(leader).kill9();
-            Await.until(SystemCluster.SOON, () -> "a leader elected with the new one's vote", () -> !cluster.rest(lost)
-                    .get("/v1/status")
-                    .path("leader")
-                    .asText(leader)
-                    .equals(leader));
+            String leader = Await.value(SystemCluster.SOON, () -> "a leader", () -> leaderSeenBy(lost));
+            // The new one may have been elected meanwhile, which shows its vote as well.
+            if (!leader.equals(lost)) {
+                cluster.coordinator(leader).kill9();
+                Await.until(
+                        SystemCluster.SOON, () -> "a leader elected with the new one's vote", () -> leaderSeenBy(lost)
+                                .filter(next -> !next.equals(leader))
+                                .isPresent());
+            }
             replacement.terminate();
             replacement.awaitExit(SystemCluster.SOON);
         }
+    }
+
+    private static Optional<String> leaderSeenBy(String id) {
+        return Optional.ofNullable(
+                cluster.rest(id).get("/v1/status").path("leader").textValue());
     }
 
     /** As in Kubernetes, where every start has the same arguments. */

@@ -10,7 +10,9 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** Who votes in the group, and how that is changed: one coordinator at a time, by a committed entry of the log. */
@@ -56,15 +58,39 @@ final class GroupMembers {
     }
 
     /** Commits that a coordinator has no vote; blocks. */
-    void expel(RaftServer server, String id) {
+    synchronized void expel(RaftServer server, String id) {
+        requireNoRemnantOf(server, id);
         change(server, without(server, id).toList());
     }
 
     /** Commits that it has one, under this name and no other; blocks. */
-    void include(RaftServer server, Voter voter) {
+    synchronized void include(RaftServer server, Voter voter) {
+        requireNoRemnantOf(server, voter.id());
         change(
                 server,
                 Stream.concat(without(server, voter.id()), Stream.of(voter)).toList());
+    }
+
+    /**
+     * A leader of Ratis 3.3 that is elected in the middle of a change goes on sending to whoever has left by it. To include that one again
+     * fails, and so does every later change of that leader. The next leader is free of it.
+     */
+    private void requireNoRemnantOf(RaftServer server, String id) {
+        try {
+            RaftConfiguration known = server.getDivision(group).getRaftConf();
+            boolean remnant = LeadershipTransfer.followers(server, group).stream()
+                    .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                    .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
+            if (remnant) {
+                if (LeadershipTransfer.run(server, group).isEmpty()) {
+                    LeadershipTransfer.resign(server, group);
+                }
+                throw new IllegalStateException(
+                        "an election has interrupted the last change, and the next leader has to end it");
+            }
+        } catch (IOException e) {
+            throw failed("cannot read who votes", e);
+        }
     }
 
     private Stream<Voter> without(RaftServer server, String id) {

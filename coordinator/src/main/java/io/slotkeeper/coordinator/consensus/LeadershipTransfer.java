@@ -61,7 +61,7 @@ final class LeadershipTransfer {
     }
 
     /** Of a leader; a follower has none. */
-    private static List<ServerRpcProto> followers(RaftServer server, RaftGroupId group) {
+    static List<ServerRpcProto> followers(RaftServer server, RaftGroupId group) {
         try {
             return server.getDivision(group)
                     .getInfo()

@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -40,7 +39,6 @@ public final class CoordinatorGroup implements Admission {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorGroup.class);
     private static final String PREFIX = "slotkeeper.internal.coordinator.";
     private static final long ASK_MILLIS = 500;
-    private static final long CHANGE_MILLIS = 20_000;
     private static final byte[] NOTHING = {};
     private static final long LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -132,8 +130,10 @@ public final class CoordinatorGroup implements Admission {
                     entered(candidate, verdict.text());
                 }
                 case REPLACE -> {
-                    candidate.join(verdict.group().orElseThrow(), nameAmong(others));
+                    String name = nameAmong(others);
+                    candidate.join(verdict.group().orElseThrow(), name);
                     entered(candidate, verdict.text());
+                    voteOf(new Voter(name, peers.get(id))).displace();
                 }
                 case JOIN -> {
                     waitFor(verdict);
@@ -201,13 +201,6 @@ public final class CoordinatorGroup implements Admission {
                 .orElseGet(this::newName);
     }
 
-    private boolean isTaken(String name, Map<String, Introduction> others) {
-        return others.values().stream()
-                .filter(other -> other.standing() == Standing.MEMBER)
-                .filter(other -> other.peers().containsKey(id))
-                .anyMatch(other -> other.names().getOrDefault(id, id).equals(name));
-    }
-
     /** Two processes with one id would vote twice. */
     private void requireSingleName() {
         long deadline = System.nanoTime() + NAMESAKE_NANOS;
@@ -261,43 +254,25 @@ public final class CoordinatorGroup implements Admission {
     }
 
     /**
-     * Gets a vote from the leader, once this one holds the whole log. Where the group has a lost one of the same name, that one's vote is
-     * taken away first. Repeats until that is done.
+     * Gets a vote from the leader, once this one holds the whole log.
+     *
+     * @throws IllegalStateException when its log ends before, or it is cancelled
      */
     public void rejoin(ConsensusLog opened) {
-        while (opened.replacing()) {
-            try {
-                Map<String, Introduction> others = others();
-                String leader = others.values().stream()
-                        .map(Introduction::leader)
-                        .filter(name -> !name.isEmpty())
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalStateException("the others have no leader"));
-                if (isTaken(opened.self().name(), others)) {
-                    change(leader, "expel", opened.self());
-                }
-                change(leader, "include", opened.self());
-                opened.replaced();
-                standing = Standing.MEMBER;
-                LOG.info("Coordinator {} {} and votes.", id, invited ? "was added" : "has replaced the lost one");
-            } catch (IllegalStateException e) {
-                if (!waitingFor.equals(e.getMessage())) {
-                    waitingFor = e.getMessage();
-                    LOG.info("Coordinator {} cannot be taken into the group yet, and tries again: {}.", id, waitingFor);
-                }
-                pause();
-            }
-        }
+        voteOf(opened.self()).claim(opened.failed().toCompletableFuture());
+        opened.replaced();
+        standing = Standing.MEMBER;
+        LOG.info("Coordinator {} {} and votes.", id, invited ? "was added" : "has replaced the lost one");
     }
 
-    private void change(String leader, String what, Voter self) {
-        JsonObject body =
-                new JsonObject().put("id", id).put("name", self.name()).put("address", self.address());
-        try {
-            await(bus.lines().ask(address(leader, what), JsonMessage.encode(body), CHANGE_MILLIS));
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
-        }
+    private VoteClaim voteOf(Voter self) {
+        return new VoteClaim(bus.lines(), self, this::others, why -> {
+            if (!waitingFor.equals(why)) {
+                waitingFor = why;
+                LOG.info("Coordinator {} cannot be taken into the group yet, and tries again: {}.", id, why);
+            }
+            pause();
+        });
     }
 
     static <T> T await(Future<T> future) {

@@ -40,8 +40,8 @@ class LogBackupIT {
             String lost = three.followerOf(leader);
             three.stop(lost);
             LogGroup.delete(three.options(lost).dataDir());
-            RatisConsensusLog replacement = three.startReplacement(lost, name);
             log.expel(lost);
+            RatisConsensusLog replacement = three.startReplacement(lost, name);
             log.include(replacement.self());
             Awaitility.await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> assertThat(replacement.state())
                     .isEqualTo(log.state()));

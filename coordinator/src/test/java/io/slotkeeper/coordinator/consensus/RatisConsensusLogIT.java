@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,10 +163,10 @@ class RatisConsensusLogIT {
             String lost = group.followerOf(leader);
             group.stop(lost);
             LogGroup.delete(group.options(lost).dataDir());
-            RatisConsensusLog replacement = group.startReplacement(lost);
-            assertThat(replacement.replacing()).isTrue();
             RatisConsensusLog leading = group.running.get(leader);
             leading.expel(lost);
+            RatisConsensusLog replacement = group.startReplacement(lost);
+            assertThat(replacement.replacing()).isTrue();
             leading.include(replacement.self());
             replacement.replaced();
             LogGroup.commit(leading, 5);
@@ -177,6 +178,37 @@ class RatisConsensusLogIT {
             group.stop(lost);
             assertThat(group.start(lost).replacing()).isFalse();
         }
+    }
+
+    @Test
+    void aReplacementGoesOnAfterAnElectionInItsMiddle() throws Exception {
+        try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
+            String leader = group.awaitLeader();
+            String lost = group.followerOf(leader);
+            String other = group.followerOf(leader, lost);
+            RatisConsensusLog first = group.running.get(leader);
+            LogGroup.commit(first, 1);
+            group.stop(lost);
+            LogGroup.delete(group.options(lost).dataDir());
+            // The change is in the leader's log only, which makes it the next leader too.
+            group.stop(other);
+            assertThatThrownBy(() -> first.expel(lost)).isInstanceOf(IllegalStateException.class);
+            group.start(other);
+
+            untilDone(group, leading -> leading.expel(lost));
+            RatisConsensusLog replacement = group.startReplacement(lost);
+            untilDone(group, leading -> leading.include(replacement.self()));
+
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> replacement.voters().size() == 3);
+        }
+    }
+
+    /** As a coordinator does that wants a vote. */
+    private static void untilDone(LogGroup group, Consumer<RatisConsensusLog> change) {
+        await().atMost(Duration.ofSeconds(30))
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> change.accept(group.running.get(group.awaitLeader())));
     }
 
     @Test

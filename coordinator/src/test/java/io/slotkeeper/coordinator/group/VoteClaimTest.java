@@ -1,0 +1,83 @@
+package io.slotkeeper.coordinator.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.coordinator.consensus.Admission.Standing;
+import io.slotkeeper.coordinator.consensus.Voter;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class VoteClaimTest {
+    private static final Voter SELF = new Voter("c2", "127.0.0.1:2");
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Lines lines = new LineStation(vertx).lines();
+    private final Map<String, String> group = new TreeMap<>(Map.of("c1", "127.0.0.1:1", "c2", SELF.address()));
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> pauses = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    /** A follower lists the lost one no more as soon as the change is in its log, committed or not. */
+    @Test
+    void theLostOneIsDisplacedUntilALeaderHasConfirmedIt() {
+        leaderAnswers("expel", 2);
+        claim(() -> group.remove("c2")).displace();
+        assertThat(asked).containsExactly("expel", "expel", "expel");
+        assertThat(pauses).containsExactly("not now", "not now");
+    }
+
+    @Test
+    void nobodyIsDisplacedWhoHasNoVote() {
+        group.remove("c2");
+        leaderAnswers("expel", 0);
+        leaderAnswers("include", 0);
+        VoteClaim claim = claim(() -> {});
+        claim.displace();
+        claim.claim(new CompletableFuture<>());
+        assertThat(asked).containsExactly("include");
+    }
+
+    @Test
+    void oneWhoseLogHasEndedAsksNoMore() {
+        group.remove("c2");
+        leaderAnswers("include", Integer.MAX_VALUE);
+        CompletableFuture<String> logFailed = new CompletableFuture<>();
+        VoteClaim claim = claim(() -> logFailed.complete("its server has stopped"));
+        assertThatThrownBy(() -> claim.claim(logFailed))
+                .hasMessage("coordinator c2 got no vote: its server has stopped");
+    }
+
+    private void leaderAnswers(String what, int refusals) {
+        lines.answer(CoordinatorGroup.address("c1", what), message -> {
+            asked.add(what);
+            return asked.size() <= refusals ? Future.failedFuture("not now") : Future.succeededFuture(new byte[0]);
+        });
+    }
+
+    private VoteClaim claim(Runnable meanwhile) {
+        return new VoteClaim(lines, SELF, () -> Map.of("c1", leader()), why -> {
+            pauses.add(why);
+            meanwhile.run();
+        });
+    }
+
+    private Introduction leader() {
+        return new Introduction(
+                "c1", Introduction.PROTOCOL, new TreeMap<>(group), new TreeMap<>(), Standing.MEMBER, "test", "c1");
+    }
+}
