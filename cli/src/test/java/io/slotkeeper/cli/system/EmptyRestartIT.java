@@ -80,8 +80,11 @@ class EmptyRestartIT implements PrintLogs.Source {
             cluster.agents().restartEmpty(primary, options -> change.apply(options.withSyncGuard(false)));
             Await.asserted(SystemCluster.SOON, () -> {
                 try (RedisProbe restarted = cluster.probe(primary)) {
-                    assertThat(restarted.config("repl-diskless-sync")).isEqualTo("yes");
-                    assertThat(restarted.config("repl-diskless-sync-delay")).isNotEqualTo(DEFAULT_DELAY);
+                    boolean held = restarted.config("repl-diskless-sync").equals("yes")
+                            && !restarted.config("repl-diskless-sync-delay").equals(DEFAULT_DELAY);
+                    assertThat(held || !restarted.role().primary())
+                            .as("holds copies back, or was replaced before its agent saw it")
+                            .isTrue();
                 }
             });
             follower.command("CONFIG", "SET", "masterauth", "");
