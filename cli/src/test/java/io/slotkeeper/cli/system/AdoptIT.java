@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,7 +38,8 @@ class AdoptIT implements PrintLogs.Source {
 
     @Test
     void aRunningClusterIsTakenOverAndHandedBackUnderLoad() {
-        SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt");
+        // Six agents in one cold JVM do all at once here, and on a busy machine that takes longer than a usual lease.
+        SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
         try (SystemCluster beside = SystemCluster.beside(running.group(), options)) {
             cluster = beside;
@@ -74,11 +76,11 @@ class AdoptIT implements PrintLogs.Source {
     }
 
     private static void adopt(SystemCluster cluster, Map<String, String> before, WriteLoad load) {
-        done(cluster.cli("adopt", "--dry-run"), "s1: slots 0-5460");
-        done(cluster.cli("observe"), "Slotkeeper is observing");
+        done(onceAllAreHeard(cluster, "adopt", "--dry-run"), "s1: slots 0-5460");
+        done(onceAllAreHeard(cluster, "observe"), "Slotkeeper is observing");
         assertThat(settings(cluster)).isEqualTo(before);
         assertThat(cluster.cli("failover", "s1").err()).contains("promotes nobody; adopt the cluster first");
-        done(cluster.cli("adopt"), "All 3 shards serve");
+        done(onceAllAreHeard(cluster, "adopt"), "All 3 shards serve");
         cluster.awaitHealthy();
         load.awaitMore(500, SystemCluster.SOON);
         assertThat(settings(cluster)).isNotEqualTo(before);
@@ -87,6 +89,12 @@ class AdoptIT implements PrintLogs.Source {
             assertThat(cluster.cli("users", "list").out()).contains("app", "~app:*");
             assertThat(cluster.cli("settings", "list").out()).contains("slowlog-max-len", "64");
         });
+    }
+
+    /** Agents that a busy machine has not run for a second are a reason to refuse, and to change nothing. */
+    private static CommandResult onceAllAreHeard(SystemCluster cluster, String... words) {
+        return Await.value(SystemCluster.SOON, () -> "agents that are heard", () -> Optional.of(cluster.cli(words))
+                .filter(result -> !result.err().contains("its agent is silent")));
     }
 
     private static void giveAll(SystemCluster cluster, String... command) {
