@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Has a replica promoted as an operator would: asks again after an answer which says that nothing has changed. A busy machine brings such
  * answers about at any time: an agent was not heard lately, a leader was voted out, or a step has outlasted the two seconds of a switchover.
+ * Where no heir is named it also asks once more after an unknown outcome, so the shard may be promoted twice.
  */
 final class Promote {
     private static final Set<String> NOT_YET = Set.of(
