@@ -83,18 +83,27 @@ final class LivePods {
         Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
         return pods.stream()
                 .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
-                .map(pod -> pod(pod, formed))
+                .map(pod -> pod(pod, set, formed))
                 .toList();
     }
 
-    private static ShardPods.Pod pod(Pod pod, boolean formed) {
+    private static ShardPods.Pod pod(Pod pod, StatefulSet set, boolean formed) {
+        boolean stuck = PodTrouble.cannotStart(pod) || (!formed && !isReady(pod));
         return new ShardPods.Pod(
                 pod.getMetadata().getName(),
                 pod.getMetadata().getUid(),
-                digest(pod.getMetadata()) + restarted(pod.getMetadata()),
+                stuck && lacksCorrection(pod, set) ? "" : digest(pod.getMetadata()) + restarted(pod.getMetadata()),
                 isReady(pod),
-                PodTrouble.cannotStart(pod) || (!formed && !isReady(pod)),
+                stuck,
                 pod.getMetadata().getDeletionTimestamp() != null);
+    }
+
+    /** That makes a pod outdated only if it is stuck: others are told when the cluster is formed. */
+    private static boolean lacksCorrection(Pod pod, StatefulSet set) {
+        String wanted =
+                set.getSpec().getTemplate().getMetadata().getAnnotations().get(ResourceNames.CORRECTED);
+        return wanted != null
+                && !wanted.equals(pod.getMetadata().getAnnotations().get(ResourceNames.CORRECTED));
     }
 
     /** The pods that serve in the shards of these actions, without those that are replaced. */

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,7 @@ final class Reconciliation {
     private final LiveResources live;
     private final Applier applier;
     private final Logins logins;
+    private final FormerCluster former;
     private final StatusReport report;
 
     Reconciliation(RedisCluster cluster, LiveResources live, Applier applier, Logins logins, Instant now) {
@@ -75,6 +77,7 @@ final class Reconciliation {
         this.live = live;
         this.applier = applier;
         this.logins = logins;
+        this.former = new FormerCluster(cluster, live, applier);
         this.report = new StatusReport(cluster, now);
     }
 
@@ -85,7 +88,7 @@ final class Reconciliation {
             Optional<String> problem = SpecChecks.problem(cluster);
             if (problem.isPresent()) {
                 report.refused("InvalidSpec", problem.get());
-            } else if (isFormerThere()) {
+            } else if (former.isThere()) {
                 report.refused(
                         "FormerClusterRemains",
                         "a deleted RedisCluster had this name, and what belonged to it is not gone yet: this one is made"
@@ -105,8 +108,7 @@ final class Reconciliation {
             report.refused(Refusal.reason(e), e.getMessage());
             LOG.warn("{}/{}: the API server refused: {}", names.namespace(), names.cluster(), e.getMessage());
         }
-        report.seen(
-                view, live.all(StatefulSet.class).toList(), live.all(Pod.class).toList(), applier::whyNoPodIsMade);
+        report.seen(view, live.all(StatefulSet.class).toList(), pods().toList(), applier::whyNoPodIsMade);
         if (spec.backup() != null) {
             report.backups(new Backups(
                     live.all(CronJob.class).findFirst(), live.all(Job.class).toList(), pods(ResourceNames.BACKUP)));
@@ -118,22 +120,6 @@ final class Reconciliation {
                     .forEach(news -> applier.record(cluster, news, report.now()));
         }
         return report.isUnderWay();
-    }
-
-    /** What belongs to a cluster that was deleted goes a moment after it, and must not become a part of this one. */
-    private boolean isFormerThere() {
-        boolean any = live.types().stream()
-                .filter(type -> type != Pod.class)
-                .flatMap(type -> live.all(type).map(HasMetadata.class::cast))
-                .anyMatch(this::isOfFormer);
-        boolean begun = live.all(StatefulSet.class).findAny().isPresent();
-        return any || (!begun && applier.hasClaimsThatGo(names));
-    }
-
-    private boolean isOfFormer(HasMetadata resource) {
-        return resource.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> owner.getKind().equals(cluster.getKind())
-                        && !owner.getUid().equals(cluster.getMetadata().getUid()));
     }
 
     /** Makes them when there are none; when they cannot be used the report says why. */
@@ -169,15 +155,13 @@ final class Reconciliation {
         List<StatefulSet> sets = redisSets();
         boolean formed = !report.before().shards().isEmpty()
                 || view.filter(known -> !known.shards().isEmpty()).isPresent();
-        // Before that there is nobody to declare anything to, and pods that cannot start are replaced for everything.
-        Optional<Settings> settings = formed
-                ? Optional.of(new Settings(
-                        spec,
-                        coordinators.filter(api -> view.isPresent()),
-                        applier.configMap(names.namespace(), names.nodes()),
-                        sets))
-                : Optional.empty();
-        Directives directives = settings.map(Settings::declare).orElseGet(() -> Directives.of(spec));
+        Settings settings = new Settings(
+                spec,
+                formed,
+                coordinators.filter(api -> view.isPresent()),
+                applier.configMap(names.namespace(), names.nodes()),
+                sets);
+        Directives directives = settings.declare();
         CoordinatorRestarts restarts = new CoordinatorRestarts(pods(ResourceNames.COORDINATOR), formed);
         List<HasMetadata> wanted = Rendering.of(new Request(
                 cluster,
@@ -214,7 +198,7 @@ final class Reconciliation {
         if (scale.step().isEmpty() && scale.running().isEmpty()) {
             roll(LivePods.of(wanted, sets, redisPods(), formed), coordinators, view, password, authority);
         }
-        settings.ifPresent(this::tell);
+        tell(settings);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
             declareUsers(coordinators.orElseThrow());
         }
@@ -388,7 +372,11 @@ final class Reconciliation {
     }
 
     private List<Pod> pods(String component) {
-        return live.all(Pod.class).filter(pod -> isComponent(pod, component)).toList();
+        return pods().filter(pod -> isComponent(pod, component)).toList();
+    }
+
+    private Stream<Pod> pods() {
+        return former.without(live.all(Pod.class));
     }
 
     private static boolean isComponent(Pod pod, String component) {

@@ -1,16 +1,20 @@
 package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RuntimeDirectives;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
+import io.slotkeeper.k8s.render.Digest;
 import io.slotkeeper.k8s.render.Directives;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
  * servers take it while they run            declared for all nodes, then written: no pod is replaced
  * only a new start does it for certain      written and counted: pods are replaced
  * it is refused, or nobody answers          pods go on, and start, with what they have
+ * the cluster is not formed yet             written, and declared once it is: pods that are stuck are replaced meanwhile
  * </pre>
  */
 final class Settings {
@@ -32,60 +37,85 @@ final class Settings {
     private static final String NOT_KEPT = "WRONG_STATE";
 
     private final RedisClusterSpec spec;
+    private final boolean formed;
     private final Optional<CoordinatorApi> coordinators;
     private final SortedMap<String, String> written;
     private final SortedMap<String, String> counted;
+    private final SortedSet<String> undeclared;
     private final List<String> changes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     private enum Outcome {
         DECLARED,
         NEEDS_START,
+        TOO_EARLY,
         WAITS
     }
 
     /**
-     * Of a cluster that was formed.
+     * For one look.
      *
+     * @param formed whether the cluster was ever seen with a slot map
      * @param coordinators absent while none answers
      * @param file that pods read at their start, as the last look left it; absent when somebody has deleted it
-     * @param sets of the Redis pods: they, too, say what is counted
+     * @param sets of the Redis pods: they, too, say what is counted and undeclared
      */
     Settings(
             RedisClusterSpec spec,
+            boolean formed,
             Optional<CoordinatorApi> coordinators,
             Optional<ConfigMap> file,
             List<StatefulSet> sets) {
         this.spec = spec;
+        this.formed = formed;
         this.coordinators = coordinators;
-        this.written = file.map(Directives::writtenIn).orElseGet(() -> Directives.wanted(spec));
-        this.counted = Stream.concat(file.stream(), sets.stream())
+        List<HasMetadata> notes =
+                Stream.<HasMetadata>concat(file.stream(), sets.stream()).toList();
+        this.written = new TreeMap<>(file.map(Directives::writtenIn).orElseGet(() -> Directives.wanted(spec)));
+        this.counted = new TreeMap<>(notes.stream()
                 .flatMap(resource -> Directives.countedFor(resource).stream())
                 .findFirst()
-                .orElse(written);
+                .orElse(written));
+        this.undeclared = new TreeSet<>(
+                notes.stream().findFirst().map(Directives::undeclaredFor).orElse(List.of()));
     }
 
-    /** Puts in force what it can, and returns what pods are to be made of. */
+    /** Puts in force what it can, and returns what pods are to be made of. Call once. */
     Directives declare() {
         SortedMap<String, String> wanted = Directives.wanted(spec);
-        SortedMap<String, String> nowWritten = new TreeMap<>(wanted);
-        SortedMap<String, String> nowCounted = new TreeMap<>(wanted);
-        TreeSet<String> names = new TreeSet<>(wanted.keySet());
-        names.addAll(written.keySet());
-        names.addAll(counted.keySet());
-        names.removeIf(name -> !RuntimeDirectives.contain(name));
+        SortedSet<String> names = new TreeSet<>(undeclared);
+        Stream.of(wanted, written, counted).forEach(lines -> names.addAll(lines.keySet()));
         for (String name : names) {
-            Optional<String> next = Optional.ofNullable(wanted.get(name));
-            Outcome outcome =
-                    next.equals(Optional.ofNullable(written.get(name))) ? Outcome.DECLARED : change(name, next);
-            if (outcome == Outcome.WAITS) {
-                put(nowWritten, name, written.get(name));
-            }
-            if (outcome != Outcome.NEEDS_START) {
-                put(nowCounted, name, counted.get(name));
+            String argument = wanted.get(name);
+            if (!RuntimeDirectives.contain(name)) {
+                put(written, name, argument);
+                put(counted, name, argument);
+            } else if (!Objects.equals(argument, written.get(name)) || undeclared.contains(name)) {
+                change(name, argument);
             }
         }
-        return new Directives(nowWritten, nowCounted);
+        return new Directives(written, counted, undeclared);
+    }
+
+    /** The argument is null for a line that is taken out. */
+    private void change(String name, String argument) {
+        Optional<String> value = RuntimeDirectives.value(name, Optional.ofNullable(argument));
+        Outcome outcome = formed ? tellNodes(name, value, argument == null) : Outcome.TOO_EARLY;
+        if (outcome == Outcome.WAITS) {
+            return;
+        }
+        if (value.isEmpty() && !Objects.equals(argument, written.get(name))) {
+            // Not the argument: the fingerprint may have had that all along, while servers were told something else.
+            counted.put(name, "after " + Digest.of(counted));
+        } else if (value.isPresent() && outcome == Outcome.NEEDS_START) {
+            put(counted, name, argument);
+        }
+        put(written, name, argument);
+        if (outcome == Outcome.TOO_EARLY) {
+            undeclared.add(name);
+        } else {
+            undeclared.remove(name);
+        }
     }
 
     private static void put(SortedMap<String, String> lines, String name, String argument) {
@@ -96,21 +126,21 @@ final class Settings {
         }
     }
 
-    private Outcome change(String name, Optional<String> argument) {
-        Optional<String> value = RuntimeDirectives.value(name, argument);
-        if (value.isEmpty()) {
-            return Outcome.NEEDS_START;
-        }
+    /** Without a value only what was declared before ends: agents would put that in force again after a new start. */
+    private Outcome tellNodes(String name, Optional<String> value, boolean takenOut) {
         if (coordinators.isEmpty()) {
             problems.add(name + " waits until a coordinator answers");
             return Outcome.WAITS;
         }
         try {
-            coordinators.get().declareSetting(name, value.get());
-            if (argument.isEmpty()) {
+            value.ifPresent(text -> coordinators.get().declareSetting(name, text));
+            if (takenOut || value.isEmpty()) {
                 coordinators.get().resetSetting(name);
             }
-            changes.add(name + " is " + argument.orElse("what servers have by themselves"));
+            if (value.isEmpty()) {
+                return Outcome.NEEDS_START;
+            }
+            changes.add(name + " is " + (takenOut ? "what servers have by themselves" : value.get()));
             return Outcome.DECLARED;
         } catch (CoordinatorsException e) {
             if (e.code().equals(UNKNOWN) || (e.code().equals(NOT_KEPT) && mayBeOfEarlierRelease())) {

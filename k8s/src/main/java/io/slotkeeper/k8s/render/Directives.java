@@ -4,10 +4,13 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -15,20 +18,25 @@ import java.util.stream.Collectors;
  *
  * @param written what a pod that starts now reads
  * @param counted what the fingerprint of pods is made of. It differs from the above in what was changed while servers ran
+ * @param undeclared names of those that were changed before the cluster was formed, and that servers may run without
  */
-public record Directives(SortedMap<String, String> written, SortedMap<String, String> counted) {
+public record Directives(
+        SortedMap<String, String> written, SortedMap<String, String> counted, SortedSet<String> undeclared) {
     /** Annotation with what is counted. */
     private static final String COUNTED = "slotkeeper.io/counted-directives";
+    /** Annotation with what is undeclared; not there when nothing is. */
+    private static final String UNDECLARED = "slotkeeper.io/undeclared-directives";
 
     public Directives {
         written = Collections.unmodifiableSortedMap(new TreeMap<>(written));
         counted = Collections.unmodifiableSortedMap(new TreeMap<>(counted));
+        undeclared = Collections.unmodifiableSortedSet(new TreeSet<>(undeclared));
     }
 
     /** Those of pods that start with everything that the user asks for. */
     public static Directives of(RedisClusterSpec spec) {
         SortedMap<String, String> wanted = wanted(spec);
-        return new Directives(wanted, wanted);
+        return new Directives(wanted, wanted, Collections.emptySortedSet());
     }
 
     /** What users ask for, and what holds where they say nothing. */
@@ -51,9 +59,26 @@ public record Directives(SortedMap<String, String> written, SortedMap<String, St
                 .map(Directives::parse);
     }
 
-    /** Has a resource remember what is counted. */
+    /** What was undeclared when a resource was rendered. */
+    public static List<String> undeclaredFor(HasMetadata resource) {
+        return resource.getMetadata()
+                .getAnnotations()
+                .getOrDefault(UNDECLARED, "")
+                .lines()
+                .toList();
+    }
+
+    /** Fingerprint of what is written, for as long as pods may have started with something else that nobody corrects. */
+    Optional<String> correction() {
+        return undeclared.isEmpty() ? Optional.empty() : Optional.of(Digest.of(written));
+    }
+
+    /** Has a resource remember what is counted and what is undeclared. */
     void noteIn(HasMetadata resource) {
         resource.getMetadata().getAnnotations().put(COUNTED, text(counted));
+        if (!undeclared.isEmpty()) {
+            resource.getMetadata().getAnnotations().put(UNDECLARED, String.join("\n", undeclared));
+        }
     }
 
     /** As lines of {@code redis.conf}. */

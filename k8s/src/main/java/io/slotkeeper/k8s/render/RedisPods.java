@@ -110,7 +110,9 @@ final class RedisPods {
                 .withVolumes(volumes())
                 .endSpec()
                 .build();
-        template.getMetadata().setAnnotations(Map.of(ResourceNames.RENDERED, digest(template)));
+        Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest(template)));
+        request.directives().correction().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
+        template.getMetadata().setAnnotations(annotations);
         return template;
     }
 

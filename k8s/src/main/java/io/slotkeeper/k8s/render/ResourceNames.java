@@ -26,6 +26,8 @@ public record ResourceNames(String namespace, String cluster) {
     public static final String SHARD_SET = "slotkeeper.io/shard-set";
     /** Annotation: what a resource, or the pods of a template, were rendered from; differs when anything differs. */
     public static final String RENDERED = "slotkeeper.io/rendered";
+    /** Annotation of pods: the {@code redis.conf} that they start with, if it was changed before the cluster was formed. */
+    public static final String CORRECTED = "slotkeeper.io/corrected";
     /** Annotation of Redis pods: the failure domain of their machine. */
     public static final String ZONE = "slotkeeper.io/zone";
     /** Component of Redis pods. */

@@ -44,10 +44,14 @@ public final class PodController {
 
     /** Makes what is missing, removes what is too much. */
     public void run() {
+        List<StatefulSet> sets =
+                client.apps().statefulSets().inNamespace("ns").list().getItems();
+        client.pods().inNamespace("ns").list().getItems().stream()
+                .filter(pod -> sets.stream().noneMatch(pod::hasOwnerReferenceFor))
+                .forEach(pod -> client.resource(pod).delete());
         List<Pod> pods = client.pods().inNamespace("ns").list().getItems();
         Set<String> wanted = new HashSet<>();
-        for (StatefulSet set :
-                client.apps().statefulSets().inNamespace("ns").list().getItems()) {
+        for (StatefulSet set : sets) {
             int ready = 0;
             for (int i = 0; i < set.getSpec().getReplicas(); i++) {
                 String name = set.getMetadata().getName() + "-" + i;
@@ -78,6 +82,12 @@ public final class PodController {
                 .withNamespace("ns")
                 .withLabels(set.getSpec().getTemplate().getMetadata().getLabels())
                 .withAnnotations(set.getSpec().getTemplate().getMetadata().getAnnotations())
+                .addNewOwnerReference()
+                .withApiVersion(set.getApiVersion())
+                .withKind(set.getKind())
+                .withName(set.getMetadata().getName())
+                .withUid(set.getMetadata().getUid())
+                .endOwnerReference()
                 .endMetadata()
                 .withSpec(set.getSpec().getTemplate().getSpec())
                 .build();

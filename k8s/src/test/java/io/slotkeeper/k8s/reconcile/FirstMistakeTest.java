@@ -78,6 +78,27 @@ class FirstMistakeTest extends LooksAtACluster {
         assertThat(uids()).as("pods that only start are left alone").isEqualTo(changed);
     }
 
+    /** Pods that are ready form the cluster with what they have read at their start. */
+    @Test
+    void aSettingThatIsCorrectedJustBeforeTheClusterFormsReachesThePodsThatRun() {
+        pods.makeUseless("demo-shard-0-1");
+        coordinators.formed(false);
+        user(AT_NIGHT + "redis: {config: {maxclients: 1}}");
+        settle();
+        Map<String, String> before = uids();
+
+        pods.mendPod("demo-shard-0-1");
+        user(AT_NIGHT);
+        settle();
+        assertThat(coordinators.settingsTold()).isEmpty();
+        coordinators.formed(true);
+        settle();
+        assertThat(coordinators.settingsTold()).containsExactly("maxclients=10000", "maxclients reset");
+        assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
+        assertThat(status("Progressing")).startsWith("False");
+        assertThat(uids()).doesNotContainValue(before.remove("demo-shard-0-1")).containsAllEntriesOf(before);
+    }
+
     @Test
     void coordinatorsThatRunAreRestartedInMaintenanceWindowsOnly() {
         user(AT_NIGHT);

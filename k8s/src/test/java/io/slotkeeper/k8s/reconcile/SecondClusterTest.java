@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
@@ -47,5 +48,25 @@ class SecondClusterTest extends LooksAtACluster {
         settle();
         assertThat(shardSets()).hasSize(3);
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
+    }
+
+    @Test
+    void takesNeitherStatusNorSizeFromCoordinatorsOfTheFirstThatStillRun() {
+        user("{}");
+        settle();
+        LiveResources first = api.live(cluster());
+        first.types().stream()
+                .filter(type -> type != Pod.class)
+                .flatMap(first::all)
+                .toList()
+                .forEach(resource -> api.client().resource(resource).delete());
+        api.client().resource(cluster()).delete();
+
+        user("shards: 1");
+        look();
+        look();
+        assertThat(status("Ready")).isEqualTo("False CoordinatorsUnreachable");
+        assertThat(cluster().getStatus().shards()).isEmpty();
+        assertThat(shardSets()).hasSize(1);
     }
 }

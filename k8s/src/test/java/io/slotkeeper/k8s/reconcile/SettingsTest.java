@@ -57,6 +57,24 @@ class SettingsTest extends LooksAtACluster {
         assertThat(coordinators.settingsTold()).containsExactly("maxmemory=2gb");
     }
 
+    /** Servers differ in what they have by themselves, so only a new start gives them that. */
+    @Test
+    void aDeclaredSettingWithoutACommonDefaultEndsByReplacingPodsEachTime() {
+        user("{}");
+        settle();
+        for (int time = 0; time < 2; time++) {
+            user("redis: {config: {repl-backlog-size: 64mb}}");
+            settle();
+            assertThat(coordinators.settings()).containsEntry("repl-backlog-size", "64mb");
+            List<String> before = pods();
+            user("{}");
+            until(() -> pods().stream().noneMatch(before::contains));
+            settle();
+            assertThat(coordinators.settings()).isEmpty();
+            assertThat(file()).doesNotContain("repl-backlog-size");
+        }
+    }
+
     /** A pod that restarts with a value that no server takes would not come back. */
     @Test
     void aValueThatIsRefusedIsNotWrittenAndTheReasonIsSaid() {
