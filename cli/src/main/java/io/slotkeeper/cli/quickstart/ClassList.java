@@ -18,11 +18,17 @@ import java.util.stream.Stream;
 record ClassList(List<String> lines) {
     private static final String OPTION = "-XX:DumpLoadedClassList=";
 
-    /** What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS. */
-    private static final Pattern OF_NO_COORDINATOR = Pattern.compile("(@lambda-proxy )?("
-            + "io/slotkeeper/(agent|testkit|cli/client|cli/quickstart)"
-            + "|java/net/http|jdk/internal/net/http"
-            + "|javax/crypto|com/sun/crypto|sun/security/(ssl|x509|ec|rsa|pkcs12))/.*");
+    /**
+     * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS and bind JSON to objects. Any
+     * lambda of {@code Cli} would bring all commands along.
+     */
+    private static final Pattern OF_NO_COORDINATOR =
+            Pattern.compile("@lambda-proxy io/slotkeeper/cli/Cli .*|(@lambda-proxy )?("
+                    + "io/slotkeeper/(agent|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
+                    + "|java/net/http|jdk/internal/net/http"
+                    + "|com/fasterxml/jackson/(annotation|databind(?!/node/(?!InternalNodeMapper)))"
+                    + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
+                    + "|sun/security/(ec|jgss|pkcs1[12]|rsa|smartcardio|ssl|util/math|validator|x509))/.*");
 
     /** The start of a command line: a JVM like this one, which lists its classes in that file. */
     static List<String> listingJvm(Path file) {

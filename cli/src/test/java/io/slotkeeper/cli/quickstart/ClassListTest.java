@@ -13,12 +13,17 @@ class ClassListTest {
                 "io/slotkeeper/agent/Agent id: 1",
                 "@lambda-proxy io/slotkeeper/agent/Agent run ()Ljava/lang/Runnable; ()V",
                 "jdk/internal/net/http/HttpClientImpl id: 2",
+                "com/fasterxml/jackson/databind/ObjectMapper",
+                "com/fasterxml/jackson/databind/node/InternalNodeMapper",
+                "com/fasterxml/jackson/databind/node/ObjectNode",
+                "@lambda-proxy io/slotkeeper/cli/Cli get ()Ljava/util/function/Supplier; ()Ljava/lang/Object;",
                 "io/slotkeeper/coordinator/Coordinator id: 3",
                 "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V"));
 
         assertThat(rehearsed.ofCoordinators().lines())
                 .containsExactly(
                         "java/lang/Object id: 0",
+                        "com/fasterxml/jackson/databind/node/ObjectNode",
                         "io/slotkeeper/coordinator/Coordinator id: 3",
                         "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V");
     }

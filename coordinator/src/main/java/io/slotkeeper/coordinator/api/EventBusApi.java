@@ -101,7 +101,7 @@ public final class EventBusApi {
     private void answer(String address, Function<byte[], Future<JsonNode>> answer) {
         consume(address, message -> Future.succeededFuture()
                 .compose(start -> answer.apply(bytes(message.body())))
-                .map(json -> new JsonObject(json.toString()))
+                .map(json -> new JsonObject(Responses.bytes(json)))
                 .onSuccess(message::reply)
                 .onFailure(e -> fail(message, e)));
     }

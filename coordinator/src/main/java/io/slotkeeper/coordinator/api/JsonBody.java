@@ -1,11 +1,9 @@
 package io.slotkeeper.coordinator.api;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.slotkeeper.coordinator.json.JsonText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
@@ -18,11 +16,6 @@ import java.util.Set;
 
 /** Reads the JSON object that a request carries; whatever is wrong with it is an {@link ApiException}. Stateless. */
 final class JsonBody {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
-
     private JsonBody() {}
 
     /** The bytes of a REST request's body, which may be empty, once its content type is right. */
@@ -52,14 +45,14 @@ final class JsonBody {
                     ProblemCode.BODY_TOO_LARGE,
                     "the body has " + body.length + " bytes; send at most " + HttpRoutes.MAX_BODY_BYTES);
         }
-        JsonNode json = body.length == 0 ? MAPPER.createObjectNode() : parse(body);
+        JsonNode json = body.length == 0 ? JsonNodeFactory.instance.objectNode() : parse(body);
         check(json, fields);
         return json;
     }
 
     private static JsonNode parse(byte[] body) {
         try {
-            return MAPPER.readTree(body);
+            return JsonText.read(body);
         } catch (JsonProcessingException e) {
             String where = e.getLocation() == null
                     ? ""

@@ -53,8 +53,7 @@ final class OperationPublisher {
         vertx.eventBus()
                 .publish(
                         EventBusApi.OPERATION_PROGRESS,
-                        new JsonObject(
-                                OperationJson.operation(operations.state().operations(), operation, live)
-                                        .toString()));
+                        new JsonObject(Responses.bytes(
+                                OperationJson.operation(operations.state().operations(), operation, live))));
     }
 }

@@ -1,16 +1,14 @@
 package io.slotkeeper.coordinator.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.coordinator.json.JsonText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,7 +21,6 @@ final class Responses {
     static final String PROBLEM = "application/problem+json";
 
     private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private Responses() {}
 
@@ -46,11 +43,7 @@ final class Responses {
     }
 
     static Buffer bytes(JsonNode json) {
-        try {
-            return Buffer.buffer(MAPPER.writeValueAsBytes(json));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("a tree of JSON nodes cannot fail to be written", e);
-        }
+        return Buffer.buffer(JsonText.write(json));
     }
 
     /** Headers that every reply carries. */

@@ -3,9 +3,11 @@ package io.slotkeeper.coordinator.notify;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.slotkeeper.coordinator.api.ApiJson;
+import io.slotkeeper.coordinator.json.JsonText;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.HistoryEntry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -98,9 +100,9 @@ public final class Notifications implements AutoCloseable {
         for (HistoryEntry entry : now.history()) {
             boolean news = begins ? entry.atMillis() >= since : entry.sequence() > told;
             if (news && options.codes().contains(entry.code())) {
-                String json = ApiJson.historyEntry(entry)
-                        .put("cluster", now.clusterId())
-                        .toString();
+                String json = new String(
+                        JsonText.write(ApiJson.historyEntry(entry).put("cluster", now.clusterId())),
+                        StandardCharsets.UTF_8);
                 for (Delivery delivery : deliveries) {
                     deliver(delivery, entry, json);
                 }

@@ -1,10 +1,9 @@
 package io.slotkeeper.coordinator.publish;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.coordinator.json.JsonText;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
@@ -12,14 +11,12 @@ import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.buffer.Buffer;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
 /** Writes the JSON frames of docs/protocol.md. Stateless and safe for any thread. */
 public final class FrameEncoder {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private FrameEncoder() {}
@@ -97,11 +94,7 @@ public final class FrameEncoder {
     }
 
     private static MapFrame encoded(MapFrame.Type type, long version, ObjectNode json) {
-        try {
-            byte[] bytes = MAPPER.writeValueAsBytes(json);
-            return new MapFrame(type, version, new String(bytes, StandardCharsets.UTF_8), Buffer.buffer(bytes));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("a tree of JSON nodes cannot fail to be written", e);
-        }
+        byte[] bytes = JsonText.write(json);
+        return new MapFrame(type, version, new String(bytes, StandardCharsets.UTF_8), Buffer.buffer(bytes));
     }
 }
