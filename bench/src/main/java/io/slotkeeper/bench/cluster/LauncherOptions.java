@@ -31,7 +31,12 @@ final class LauncherOptions {
             "-XX:NewSize=4m",
             "-XX:MaxNewSize=16m",
             "-XX:NewRatio=8",
-            "-Xmx768m");
+            "-XX:SurvivorRatio=3",
+            "-Xmx768m",
+            "-XX:C1MaxInlineSize=20",
+            "-XX:C1MaxInlineLevel=4",
+            "-XX:StringTableSize=4096",
+            "-Dsun.reflect.inflationThreshold=1000000");
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -44,6 +49,11 @@ final class LauncherOptions {
     /** For a coordinator, alone or in a quickstart, that has no processor limit. */
     static final List<String> EAGER_COMPILER =
             List.of("-XX:Tier3LoadFeedback=100000", "-XX:TieredCompileTaskTimeout=60000");
+
+    /** For agents and coordinators on Linux x86_64, up to {@link #SMALL_STACKS_UNTIL}. */
+    static final String SMALL_STACKS = "-XX:StackShadowPages=10";
+
+    static final int SMALL_STACKS_UNTIL = 25;
 
     /** The environment of agents and coordinators. */
     static final Map<String, String> MALLOC = Map.of(
@@ -60,6 +70,14 @@ final class LauncherOptions {
             "sh");
 
     private LauncherOptions() {}
+
+    /** What an agent or a coordinator gets on this machine besides. */
+    static List<String> ofThisMachine() {
+        boolean tried = Runtime.version().feature() <= SMALL_STACKS_UNTIL
+                && System.getProperty("os.name").equals("Linux")
+                && System.getProperty("os.arch").equals("amd64");
+        return tried ? List.of(SMALL_STACKS) : List.of();
+    }
 
     /** {@link #COORDINATOR} or {@link #QUICKSTART}, as they are without a processor limit. */
     static List<String> unlimited(List<String> options) {

@@ -22,6 +22,9 @@ class LauncherOptionsTest {
         assertThat(script)
                 .contains("has_cpu_limit || java_options=\"$java_options "
                         + String.join(" ", LauncherOptions.EAGER_COMPILER) + "\"");
+        assertThat(script)
+                .containsPattern("-le " + LauncherOptions.SMALL_STACKS_UNTIL + " .*Linux x86_64.* "
+                        + LauncherOptions.SMALL_STACKS + "\"");
         COMMANDS.forEach((command, options) -> assertThat(script)
                 .as("options of %s", command)
                 .containsPattern("\\n    " + command + "\\)\\n      java_options=\"\\$java_options "
