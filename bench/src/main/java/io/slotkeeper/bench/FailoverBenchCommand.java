@@ -2,6 +2,8 @@ package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.failover.FailoverBench;
+import io.slotkeeper.cli.config.DurationConverter;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,6 +43,13 @@ final class FailoverBenchCommand implements Callable<Integer> {
             description = "Kills for each native cluster. Default: 10; 3 for a timeout of 5000 ms and more.")
     Integer nativeKills;
 
+    @Option(
+            names = "--rest",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "How long Slotkeeper's cluster is left alone before the first kill. Default: not at all.")
+    Duration rest = Duration.ZERO;
+
     @Mixin
     LoadOptions options;
 
@@ -50,7 +59,7 @@ final class FailoverBenchCommand implements Callable<Integer> {
             BenchSetup layout = options.layout();
             FailoverBench.Kills all =
                     FailoverBench.Kills.of(kills, nativeTimeouts, nativeKills == null ? 0 : nativeKills);
-            return new FailoverBench(layout, options.load(), all, progress)
+            return new FailoverBench(layout, options.load(), all, rest, progress)
                     .run(session, () -> options.startSlotkeeper(layout));
         });
     }

@@ -20,10 +20,21 @@ class FailoverBenchIT {
         Cli cli = new Cli(Map.of(), new DefaultLauncher());
         cli.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
         int exitCode = cli.execute(
-                "bench", "failover", "--kills=2", "--native-timeouts=1000", "--native-kills=1", "-o", "json");
+                "bench",
+                "failover",
+                "--kills=2",
+                "--native-timeouts=1000",
+                "--native-kills=1",
+                "--rest=1s",
+                "-o",
+                "json");
         assertThat(exitCode).describedAs("%s%n%s", out, err).isZero();
         assertThat(err.toString())
-                .contains("slotkeeper: kill 2 of 2", "floor: kill 2 of 2", "native 1000 ms: kill 1 of 1");
+                .contains(
+                        "slotkeeper: kill 2 of 2",
+                        "slotkeeper: at rest for 1 s",
+                        "floor: kill 2 of 2",
+                        "native 1000 ms: kill 1 of 1");
         check(new ObjectMapper().readTree(out.toString()));
     }
 

@@ -16,8 +16,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Slotkeeper, the floor and native clusters one after the other, never two at a time, under the same load. */
-public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Consumer<String> progress) {
+/**
+ * Slotkeeper, the floor and native clusters one after the other, never two at a time, under the same load.
+ *
+ * @param rest before Slotkeeper's first kill; the others have no JVM that could get cold
+ */
+public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Duration rest, Consumer<String> progress) {
     /** Redis elects only with the votes of a majority of at least three primaries. */
     private static final int NATIVE_NEEDS_SHARDS = 3;
 
@@ -54,8 +58,9 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Cons
     /** Runs everything; contenders that fail are part of the result. */
     public Report run(BenchSession session, Supplier<SlotkeeperContender> slotkeeper) {
         List<String> notes = new ArrayList<>();
-        FailoverOutcome ours = measure(session, "slotkeeper", slotkeeper, kills.ours());
-        FailoverOutcome floor = measure(session, "floor", () -> FloorContender.start(layout), kills.ours());
+        FailoverOutcome ours = measure(session, "slotkeeper", slotkeeper, kills.ours(), rest);
+        FailoverOutcome floor =
+                measure(session, "floor", () -> FloorContender.start(layout), kills.ours(), Duration.ZERO);
         Map<Integer, FailoverOutcome> natives = new LinkedHashMap<>();
         if (layout.shards() < NATIVE_NEEDS_SHARDS) {
             notes.add("native Redis Cluster is left out: with fewer than " + NATIVE_NEEDS_SHARDS
@@ -69,15 +74,16 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Cons
                                     session,
                                     "native " + timeout + " ms",
                                     () -> NativeContender.start(layout, Duration.ofMillis(timeout)),
-                                    kills.natives().get(timeout))));
+                                    kills.natives().get(timeout),
+                                    Duration.ZERO)));
         }
         return new FailoverReport(ours, floor, natives, notes);
     }
 
     private <C extends MeasuredCluster> FailoverOutcome measure(
-            BenchSession session, String name, Supplier<C> start, int count) {
+            BenchSession session, String name, Supplier<C> start, int count, Duration before) {
         progress.accept(
                 name + ": starting " + layout.shards() + " shards with " + layout.replicas() + " replica(s) each");
-        return session.with(start, cluster -> new FailoverRounds(cluster, load, count, progress).run());
+        return session.with(start, cluster -> new FailoverRounds(cluster, load, count, progress).run(before));
     }
 }

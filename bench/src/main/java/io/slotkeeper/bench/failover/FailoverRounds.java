@@ -58,9 +58,11 @@ final class FailoverRounds {
         this.progress = progress;
     }
 
-    /** Runs all kills. A cluster that does not recover is an outcome, not an exception. */
-    FailoverOutcome run() {
+    /** Runs all kills, after the healthy cluster was left alone for so long. A cluster that does not recover is an outcome, not an exception. */
+    FailoverOutcome run(Duration rest) {
         try {
+            cluster.awaitHealthy();
+            leaveAlone(rest);
             return measure();
         } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException e) {
             return new FailoverOutcome(
@@ -73,8 +75,20 @@ final class FailoverRounds {
         }
     }
 
+    private void leaveAlone(Duration rest) {
+        if (rest.isZero()) {
+            return;
+        }
+        progress.accept(cluster.name() + ": at rest for " + rest.toSeconds() + " s");
+        try {
+            Thread.sleep(rest.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BenchFailure("Interrupted.", e);
+        }
+    }
+
     private FailoverOutcome measure() {
-        cluster.awaitHealthy();
         RetryWarmUp.run(cluster.addresses());
         try (KillWitness witness = witness();
                 WriteLoad load = shape.start(cluster.addresses())) {
