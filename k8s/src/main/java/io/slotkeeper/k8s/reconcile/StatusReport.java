@@ -173,12 +173,17 @@ final class StatusReport {
                 selector,
                 view.map(CoordinatorsView::version).orElse(before.mapVersion()),
                 view.flatMap(CoordinatorsView::leader).orElse(null),
-                view.map(StatusReport::summaries).orElse(before.shards()),
+                shards(),
                 steps,
                 view.flatMap(StatusReport::running).orElse(null),
                 users,
                 lastBackup.orElse(null),
                 conditions.toList());
+    }
+
+    /** Those seen last, where coordinators have lost their map: a cluster without any counts as one whose pods have nothing to lose. */
+    private List<ShardSummary> shards() {
+        return view.map(StatusReport::summaries).filter(seen -> !seen.isEmpty()).orElse(before.shards());
     }
 
     private static List<ShardSummary> summaries(CoordinatorsView known) {

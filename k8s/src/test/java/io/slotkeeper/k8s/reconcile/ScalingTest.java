@@ -137,8 +137,8 @@ class ScalingTest extends LooksAtACluster {
         assertThat(shardSets()).hasSize(3);
         coordinators.reachable(true);
         coordinators.formed(false);
-        look();
-        assertThat(shardSets()).hasSize(3);
+        settle();
+        assertThat(shardSets()).as("coordinators that have lost their map").hasSize(3);
         coordinators.formed(true);
         api.client().resource(set("demo-shard-2")).delete();
         look();
