@@ -28,15 +28,14 @@ final class LauncherOptions {
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xms40m",
-            "-XX:NewSize=4m",
+            "-XX:NewSize=3m",
             "-XX:MaxNewSize=16m",
             "-XX:NewRatio=8",
-            "-XX:SurvivorRatio=3",
+            "-XX:SurvivorRatio=5",
             "-Xmx768m",
-            "-XX:C1MaxInlineSize=20",
-            "-XX:C1MaxInlineLevel=4",
+            "-XX:C1MaxInlineSize=25",
             "-XX:StringTableSize=4096",
-            "-Dsun.reflect.inflationThreshold=1000000");
+            "-Dsun.reflect.inflationThreshold=1000");
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",

@@ -19,13 +19,14 @@ record ClassList(List<String> lines) {
     private static final String OPTION = "-XX:DumpLoadedClassList=";
 
     /**
-     * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS and bind JSON to objects. Any
-     * lambda of {@code Cli} would bring all commands along.
+     * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS, bind JSON to objects and
+     * write YAML; a coordinator reads that once at most. Any lambda of {@code Cli} would bring all commands along.
      */
     private static final Pattern OF_NO_COORDINATOR =
             Pattern.compile("@lambda-proxy io/slotkeeper/cli/Cli .*|(@lambda-proxy )?("
                     + "io/slotkeeper/(agent|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
-                    + "|java/net/http|jdk/internal/net/http"
+                    + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
+                    + "|org/yaml/snakeyaml|com/fasterxml/jackson/dataformat"
                     + "|com/fasterxml/jackson/(annotation|databind(?!/node/(?!InternalNodeMapper)))"
                     + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
                     + "|sun/security/(ec|jgss|pkcs1[12]|rsa|smartcardio|ssl|util/math|validator|x509))/.*");
