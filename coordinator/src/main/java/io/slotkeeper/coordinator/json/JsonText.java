@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,13 +24,19 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** In UTF-8, without blanks. */
+    /** In UTF-8, without blanks; raw values as they are. */
     public static byte[] write(JsonNode json) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonParser tokens = json.traverse();
                 JsonGenerator generator = STREAMS.createGenerator(bytes)) {
-            tokens.nextToken();
-            generator.copyCurrentStructure(tokens);
+            while (tokens.nextToken() != null) {
+                if (tokens.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT)
+                        && tokens.getEmbeddedObject() instanceof RawValue raw) {
+                    generator.writeRawValue(raw.rawValue().toString());
+                } else {
+                    generator.copyCurrentEvent(tokens);
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("a tree of JSON nodes cannot fail to be written", e);
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class JsonTextTest {
                 .put("large", 1e21)
                 .put("no number", Double.NaN)
                 .put("flag", true)
+                .putRawValue("written before", new RawValue("[{\"ü\":1}]"))
                 .putNull("nothing");
         json.putObject("empty");
         json.putArray("lists").addArray().add(0).addNull().addArray();
