@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.bus.access.TlsEngine;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServerOptions;
@@ -21,7 +22,10 @@ import java.util.Optional;
 public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
     /** Has a client speak TLS. */
     public NetClientOptions secure(NetClientOptions client) {
-        client.setSsl(true).setHostnameVerificationAlgorithm("").setTrustOptions(trust());
+        client.setSsl(true)
+                .setSslEngineOptions(new TlsEngine())
+                .setHostnameVerificationAlgorithm("")
+                .setTrustOptions(trust());
         identity.ifPresent(client::setKeyCertOptions);
         return client;
     }
@@ -34,6 +38,7 @@ public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
     public NetServerOptions secure(NetServerOptions server) {
         TlsIdentity own = identity.orElseThrow(() -> new IllegalStateException("a server needs a certificate"));
         return server.setSsl(true)
+                .setSslEngineOptions(new TlsEngine())
                 .setKeyCertOptions(own)
                 .setTrustOptions(trust())
                 .setClientAuth(ClientAuth.REQUIRED);

@@ -169,7 +169,8 @@ public final class Access {
 
     /** Has a server speak TLS, if there is a certificate. */
     public void secure(TCPSSLOptions server) {
-        identity.ifPresent(own -> server.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(own)));
+        identity.ifPresent(own ->
+                server.setSsl(true).setSslEngineOptions(new TlsEngine()).setKeyCertOptions(KeyCertOptions.wrap(own)));
     }
 
     /** Stops looking at the files. */

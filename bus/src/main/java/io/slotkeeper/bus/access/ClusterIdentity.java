@@ -171,6 +171,7 @@ public final class ClusterIdentity implements AutoCloseable {
     /** Has a server take connections of those only that have the role. */
     public NetServerOptions secure(NetServerOptions server, ClusterRole needed) {
         return server.setSsl(true)
+                .setSslEngineOptions(new TlsEngine())
                 .setClientAuth(ClientAuth.REQUIRED)
                 .setKeyCertOptions(KeyCertOptions.wrap(own))
                 .setTrustOptions(TrustOptions.wrap(trust(needed)));
@@ -179,6 +180,7 @@ public final class ClusterIdentity implements AutoCloseable {
     /** Has a client talk to those only that have the role. */
     public NetClientOptions secure(NetClientOptions client, ClusterRole needed) {
         return client.setSsl(true)
+                .setSslEngineOptions(new TlsEngine())
                 .setHostnameVerificationAlgorithm("")
                 .setKeyCertOptions(KeyCertOptions.wrap(own))
                 .setTrustOptions(TrustOptions.wrap(trust(needed)));
