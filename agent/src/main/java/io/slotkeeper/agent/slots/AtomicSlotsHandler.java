@@ -106,7 +106,7 @@ public final class AtomicSlotsHandler {
             if (owns(target, order.slots())) {
                 return Future.succeededFuture(figures(0, 0));
             }
-            return node.run(SlotCommands.count(order.slots())).compose(counts -> {
+            return node.ask(SlotCommands.count(order.slots())).compose(counts -> {
                 long keys = counts.stream().mapToLong(NodeReply::number).sum();
                 return node.run(COMMAND)
                         .compose(known -> takesSlots(known)

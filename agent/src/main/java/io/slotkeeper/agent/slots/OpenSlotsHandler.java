@@ -50,7 +50,7 @@ public final class OpenSlotsHandler {
         List<Request> requests = new ArrayList<>(SlotCommands.count(order.slots()));
         requests.add(AtomicSlotsHandler.COMMAND);
         requests.add(INFO_MEMORY);
-        return node.run(requests).map(replies -> {
+        return node.ask(requests).map(replies -> {
             int slots = order.slots().size();
             List<NodeReply> counts = replies.subList(0, slots);
             NodeReply command = replies.get(slots);

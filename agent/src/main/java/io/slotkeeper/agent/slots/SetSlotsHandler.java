@@ -172,7 +172,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     private Future<Outcome> giveUp(SlotMark mark, Permit permit) {
         int[] slots = mark.slots().stream().toArray();
         List<Request> counts = SlotCommands.count(mark.slots());
-        return node.run(counts).compose(replies -> {
+        return node.ask(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
                     return Future.succeededFuture(Outcome.failed(KeysLeft.say(slots[i])));
