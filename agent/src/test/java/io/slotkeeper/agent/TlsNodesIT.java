@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +54,33 @@ class TlsNodesIT {
             harness.awaitView(1, view -> true);
             harness.done(0, new Order.Look(harness.endpoint(1)));
             assertTakesKeysIn(harness);
+        }
+    }
+
+    @Test
+    void aNodeThatIsLookedAtOftenIsNotGreetedEachTime() {
+        try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 2, options -> options.withTls(certificates))) {
+            RedisTls tls = new RedisTls(
+                    certificates.authority(),
+                    Optional.of(new TlsIdentity(certificates.certificate(), certificates.key())));
+            harness.startAgent(harness.options(0).withTls(tls));
+            harness.awaitView(0, view -> true);
+            RedisServer seen = harness.redis.server(1);
+            try (RedisProbe probe =
+                    new RedisProbe(seen.address(), seen.options().login())) {
+                Order look = new Order.Look(new Endpoint(
+                        new NodeId(probe.command("CLUSTER", "MYID").toString()), "127.0.0.1", seen.port(), 1));
+                Awaitility.await().untilAsserted(() -> {
+                    probe.command("CONFIG", "RESETSTAT");
+                    for (int i = 0; i < 5; i++) {
+                        assertThat(Presence.told(harness.order(0, look).figures()))
+                                .contains(Presence.ITSELF);
+                    }
+                    assertThat(probe.command("INFO", "commandstats").toString())
+                            .as("each connection begins with one")
+                            .doesNotContain("cmdstat_ping");
+                });
+            }
         }
     }
 

@@ -20,7 +20,7 @@ final class LookHandler implements OrderHandler<Order.Look> {
 
     @Override
     public Future<Outcome> handle(Order.Look order, Permit permit) {
-        return visitor.visit(order.node()).map(found -> outcome(order.node(), found)
+        return visitor.visitOften(order.node()).map(found -> outcome(order.node(), found)
                 .with(Map.of(Presence.FIGURE, found.number()))
                 .read());
     }
