@@ -25,6 +25,9 @@ class ClusterLifeIT {
     /** What the loss of a whole host may cost its clients; a pod that is deleted must not cost more. */
     private static final double LOST_HOST_MILLIS = 1500;
 
+    /** The pods request 3.55 cores. A machine with fewer is full, and gets the lease that docs/kubernetes.md advises then. */
+    private static final int LEASE_MILLIS = Runtime.getRuntime().availableProcessors() < 4 ? 3000 : 1000;
+
     private static final Duration SOON = Duration.ofMinutes(2);
     /** Eight pods, one of each shard at a time, and JVMs start slowly where there are few cores. */
     private static final Duration ROLL = Duration.ofMinutes(8);
@@ -61,7 +64,8 @@ class ClusterLifeIT {
                 coordinators: {count: 3}
                 auth: {secretName: %s}
                 tls: {secretName: %s}
-                """.formatted(shards, eviction, User.SECRET, User.CERTIFICATES);
+                failover: {leaseMillis: %d}
+                """.formatted(shards, eviction, User.SECRET, User.CERTIFICATES, LEASE_MILLIS);
     }
 
     private static void changesItsSizeUnderLoad(User user, int shards) {
