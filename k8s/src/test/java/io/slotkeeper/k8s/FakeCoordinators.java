@@ -9,9 +9,11 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -29,6 +31,8 @@ public final class FakeCoordinators implements CoordinatorApi {
     private final List<Operation> operations = new ArrayList<>();
     private final Map<Long, Runnable> ends = new TreeMap<>();
     private Supplier<Collection<String>> registered = List::of;
+    private final Set<String> silent = new HashSet<>();
+    private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
     private Optional<String> refusal = Optional.empty();
@@ -59,6 +63,17 @@ public final class FakeCoordinators implements CoordinatorApi {
     /** Agents that have registered; those in no shard are spares. */
     public void registered(Supplier<Collection<String>> agents) {
         registered = agents;
+    }
+
+    /** An agent of a shard does not report. */
+    public void silence(String agent) {
+        silent.add(agent);
+    }
+
+    /** The map is without a shard whose nodes hold its keys. */
+    public void forget(String shard) {
+        shards.remove(shard);
+        keysOfSpares = 1;
     }
 
     /** The shard has a diagnosis; an empty one: none. */
@@ -124,12 +139,13 @@ public final class FakeCoordinators implements CoordinatorApi {
             shards.forEach((id, agents) -> {
                 List<String> said = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
                 views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), said));
-                agents.forEach(agent -> nodes.add(
-                        new CoordinatorsView.Node(agent, Optional.of(id), agent.equals(primary(id)), true, true)));
+                agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
+                        agent, Optional.of(id), agent.equals(primary(id)), !silent.contains(agent), true, 1)));
                 spares.removeAll(agents);
             });
         }
-        spares.forEach(agent -> nodes.add(new CoordinatorsView.Node(agent, Optional.empty(), false, true, false)));
+        spares.forEach(agent ->
+                nodes.add(new CoordinatorsView.Node(agent, Optional.empty(), false, true, false, keysOfSpares)));
         return new CoordinatorsView(
                 Optional.of(cluster + "-coordinator-0"),
                 formed ? 7 : 0,

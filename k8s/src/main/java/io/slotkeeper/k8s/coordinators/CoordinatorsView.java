@@ -51,8 +51,9 @@ public record CoordinatorsView(
      * @param primary whether the map names it as primary
      * @param up the server answers and its agent reports
      * @param linkUp replica: it is connected to its primary
+     * @param keys that it held when it last answered; 0 when it never has
      */
-    public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp) {
+    public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
         /** Serves as primary, or follows in sync. */
         public boolean well() {
             return up && (primary || linkUp);

@@ -160,7 +160,8 @@ public final class RestCoordinators implements CoordinatorApi {
                 json.path("role").asText().equals("primary"),
                 json.path("process").asText().equals("up")
                         && json.path("agentAlive").asBoolean(),
-                json.path("linkUp").asBoolean());
+                json.path("linkUp").asBoolean(),
+                json.path("keys").asLong());
     }
 
     private static Optional<String> text(JsonNode json, String field) {

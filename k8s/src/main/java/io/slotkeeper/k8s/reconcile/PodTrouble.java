@@ -70,9 +70,15 @@ final class PodTrouble {
                 : Stream.concat(unschedulable(pod), stuck(pod)).findFirst();
     }
 
-    /** Whether it does not run, and will not before something changes: nothing is lost when it is replaced. */
+    /**
+     * Whether its server does not run, and will not before something changes: nothing is lost when it is replaced. A server serves and holds
+     * keys also while the agent beside it crashes.
+     */
     static boolean cannotStart(Pod pod) {
-        return of(pod).isPresent();
+        return of(pod).isPresent()
+                && pod.getStatus().getContainerStatuses().stream()
+                        .noneMatch(container -> container.getState() != null
+                                && container.getState().getRunning() != null);
     }
 
     private static Stream<String> unschedulable(Pod pod) {

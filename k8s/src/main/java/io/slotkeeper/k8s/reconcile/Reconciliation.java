@@ -153,8 +153,7 @@ final class Reconciliation {
             return;
         }
         List<StatefulSet> sets = redisSets();
-        boolean formed = !report.before().shards().isEmpty()
-                || view.filter(known -> !known.shards().isEmpty()).isPresent();
+        boolean formed = isFormed(view);
         Settings settings = new Settings(
                 spec,
                 formed,
@@ -214,6 +213,12 @@ final class Reconciliation {
         if (!spec.monitoring().serviceMonitor()) {
             applier.deleteServiceMonitor(cluster);
         }
+    }
+
+    /** Whether the cluster was ever seen with a slot map. */
+    private boolean isFormed(Optional<CoordinatorsView> view) {
+        return !report.before().shards().isEmpty()
+                || view.filter(known -> !known.shards().isEmpty()).isPresent();
     }
 
     /** At once: the status is written at the end of a look, and not if it is what it was. */
@@ -306,7 +311,7 @@ final class Reconciliation {
             Optional<PasswordSecret> password,
             Optional<String> authority) {
         Instant now = report.now();
-        RollPlanner planner = new RollPlanner(spec.update(), windowOpen(), view, now);
+        RollPlanner planner = new RollPlanner(spec.update(), windowOpen(), view, isFormed(view), now);
         Roll roll = planner.plan(shards, report.before().update());
         List<UpdateStep> steps = new ArrayList<>(roll.steps());
         report.rolling(roll);

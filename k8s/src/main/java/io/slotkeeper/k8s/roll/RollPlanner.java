@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Replaces outdated pods, and never more than one of a shard that runs:
@@ -23,7 +24,7 @@ import java.util.TreeSet;
  * <pre>
  * 0 outdated pods that cannot start are replaced at once, all of them, at any time: they serve nobody
  * 1 a replaced pod that is not back in time stops everything
- * 2 a shard with a pod that is away is left alone, unless that pod itself is outdated and not the primary:
+ * 2 a shard with a pod that is away is left alone, unless that pod itself is outdated and its primary serves:
  *   then it is replaced, since waiting for a pod that cannot start would last for ever
  * 3 a shard is touched only when its pods are ready and the coordinators call it safe
  * 4 its outdated replicas are replaced first, one after the other
@@ -37,6 +38,7 @@ public final class RollPlanner {
     private final UpdateSpec policy;
     private final boolean windowOpen;
     private final Optional<CoordinatorsView> view;
+    private final boolean formed;
     private final Instant now;
     private final List<Action> actions = new ArrayList<>();
     private Optional<Blocked> blocked = Optional.empty();
@@ -46,18 +48,22 @@ public final class RollPlanner {
      *
      * @param windowOpen whether changes may be made at this time
      * @param view absent when no coordinator answers
+     * @param formed whether the cluster was ever seen with a slot map
      */
-    public RollPlanner(UpdateSpec policy, boolean windowOpen, Optional<CoordinatorsView> view, Instant now) {
+    public RollPlanner(
+            UpdateSpec policy, boolean windowOpen, Optional<CoordinatorsView> view, boolean formed, Instant now) {
         this.policy = policy;
         this.windowOpen = windowOpen;
         this.view = view.filter(known -> known.leader().isPresent());
+        this.formed = formed;
         this.now = now;
     }
 
     /** What to do next; {@code steps} are those of the last look. Call once. */
     public Roll plan(List<ShardPods> sets, List<UpdateStep> steps) {
-        List<UpdateStep> open =
-                steps.stream().filter(step -> !isFinished(step, sets)).toList();
+        List<UpdateStep> open = steps.stream()
+                .filter(step -> isWanted(step, sets) && !isFinished(step, sets))
+                .toList();
         int outdated = (int) sets.stream()
                 .flatMap(set -> set.pods().stream().filter(set::isOutdated))
                 .count();
@@ -78,6 +84,13 @@ public final class RollPlanner {
             block(
                     Reason.CoordinatorsUnreachable,
                     "no leading coordinator answers: pods are replaced only when one does");
+            return;
+        }
+        if (formed && view.get().shards().isEmpty()) {
+            block(
+                    Reason.ShardNotSafe,
+                    "the coordinators have lost the slot map, and nobody knows which pods are primaries: see slotkeeper"
+                            + " status");
             return;
         }
         Set<String> busy = new TreeSet<>();
@@ -126,7 +139,8 @@ public final class RollPlanner {
                 .filter(pod -> set.isOutdated(pod) && !pod.ready() && !isPrimary(pod))
                 .findFirst()
                 .ifPresentOrElse(
-                        this::replace,
+                        pod -> safety().whyNeeded(pod)
+                                .ifPresentOrElse(why -> block(Reason.ShardNotSafe, why), () -> replace(pod)),
                         () -> block(
                                 Reason.ShardNotSafe,
                                 set.name() + " has a pod that is not ready or not in sync: see kubectl describe pod"));
@@ -143,7 +157,7 @@ public final class RollPlanner {
 
     /** Rules 3 to 6; whether something is done. */
     private boolean advance(ShardPods set) {
-        Optional<String> unsafe = whyUnsafe(set);
+        Optional<String> unsafe = safety().whyUnsafe(set);
         if (unsafe.isPresent()) {
             block(Reason.ShardNotSafe, unsafe.get());
             return false;
@@ -173,31 +187,8 @@ public final class RollPlanner {
         return false;
     }
 
-    private Optional<String> whyUnsafe(ShardPods set) {
-        CoordinatorsView known = view.orElseThrow();
-        Set<String> shards = new TreeSet<>();
-        set.pods()
-                .forEach(pod -> node(pod).flatMap(CoordinatorsView.Node::shard).ifPresent(shards::add));
-        for (CoordinatorsView.Shard shard : known.shards()) {
-            if (!shards.contains(shard.id())) {
-                continue;
-            }
-            if (!shard.state().equals("active")) {
-                return Optional.of("shard " + shard.id() + " is " + shard.state());
-            }
-            if (!shard.findings().isEmpty()) {
-                return Optional.of(
-                        "shard " + shard.id() + ": " + shard.findings().get(0));
-            }
-            Optional<String> unwell = known.nodesOf(shard.id()).stream()
-                    .filter(node -> !node.well())
-                    .map(node -> node.agent() + " of shard " + shard.id() + " is down or not in sync")
-                    .findFirst();
-            if (unwell.isPresent()) {
-                return unwell;
-            }
-        }
-        return Optional.empty();
+    private ShardSafety safety() {
+        return new ShardSafety(view.orElseThrow());
     }
 
     private void replace(Pod pod) {
@@ -218,7 +209,13 @@ public final class RollPlanner {
         return view.flatMap(known -> known.node(pod.name()));
     }
 
-    /** The pod that took its place is ready, and in sync for the coordinators too. */
+    /** Not when the cluster has been made smaller since: then no pod takes its place. */
+    private static boolean isWanted(UpdateStep step, List<ShardPods> sets) {
+        return sets.stream().anyMatch(set -> IntStream.range(0, set.replicas())
+                .anyMatch(ordinal -> step.pod().equals(set.name() + "-" + ordinal)));
+    }
+
+    /** The pod that took its place is ready, and for the coordinators in sync, or a spare that can be used. */
     private boolean isFinished(UpdateStep step, List<ShardPods> sets) {
         return sets.stream()
                 .flatMap(set -> set.pods().stream())
@@ -226,7 +223,9 @@ public final class RollPlanner {
                 .anyMatch(pod -> !pod.uid().equals(step.uid())
                         && pod.ready()
                         && !pod.ending()
-                        && node(pod).map(CoordinatorsView.Node::well).orElse(false));
+                        && node(pod)
+                                .filter(node -> node.shard().isEmpty() ? node.up() : node.well())
+                                .isPresent());
     }
 
     private boolean isLate(UpdateStep step) {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Makes the pods of StatefulSets, without running anything: all that is scheduled is ready at once, unless told otherwise. */
 public final class PodController {
@@ -40,6 +42,37 @@ public final class PodController {
     public void mendPod(String name) {
         broken.remove(name);
         useless.remove(name);
+    }
+
+    /** The agent of a pod that is there crashes again and again, while its server runs. */
+    public void crashAgent(String name) {
+        ContainerStatus agent = new ContainerStatusBuilder()
+                .withName("agent")
+                .withNewState()
+                .withNewWaiting("back-off restarting failed container", "CrashLoopBackOff")
+                .endState()
+                .build();
+        change(name, status -> status.setInitContainerStatuses(List.of(agent)));
+    }
+
+    /** The server of a pod that is there runs, and is not ready any more. */
+    public void loseReadiness(String name) {
+        change(name, status -> {});
+    }
+
+    private void change(String name, Consumer<PodStatus> more) {
+        Pod pod = client.pods().inNamespace("ns").withName(name).require();
+        pod.getStatus().getConditions().get(0).setStatus("False");
+        pod.getStatus()
+                .setContainerStatuses(List.of(new ContainerStatusBuilder()
+                        .withName("redis")
+                        .withNewState()
+                        .withNewRunning()
+                        .endRunning()
+                        .endState()
+                        .build()));
+        more.accept(pod.getStatus());
+        client.resource(pod).updateStatus();
     }
 
     /** Makes what is missing, removes what is too much. */

@@ -1,0 +1,70 @@
+package io.slotkeeper.k8s.roll;
+
+import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
+import io.slotkeeper.k8s.roll.ShardPods.Pod;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Whether the data is safe while a pod that runs is replaced, by what the coordinators say. Pure. */
+record ShardSafety(CoordinatorsView view) {
+    /** Diagnoses under which a replica may hold what its primary does not. */
+    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD");
+
+    /** Why no pod of these is touched; absent when all is well with their shards. */
+    Optional<String> whyUnsafe(ShardPods set) {
+        List<Node> nodes = set.pods().stream()
+                .flatMap(pod -> view.node(pod.name()).stream())
+                .toList();
+        return Stream.concat(
+                        nodes.stream().flatMap(node -> keysInNoShard(node).stream()),
+                        nodes.stream().flatMap(this::shardOf).distinct().flatMap(this::troubles))
+                .findFirst();
+    }
+
+    private Stream<String> troubles(Shard shard) {
+        if (!isActive(shard)) {
+            return Stream.of("shard " + shard.id() + " is " + shard.state());
+        }
+        return Stream.concat(
+                shard.findings().stream().map(finding -> "shard " + shard.id() + ": " + finding),
+                view.nodesOf(shard.id()).stream()
+                        .filter(node -> !node.well())
+                        .map(node -> node.agent() + " of shard " + shard.id() + " is down or not in sync"));
+    }
+
+    /** Why a pod that is neither ready nor the primary has to stay; absent when it holds nothing that others lack. */
+    Optional<String> whyNeeded(Pod pod) {
+        return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
+                .filter(shard -> !hasSoundPrimary(shard))
+                .findFirst()
+                .map(shard -> "the primary of shard " + shard.id() + " is not known to serve, so " + pod.name()
+                        + " may hold the only copy: see slotkeeper status, and delete the pod if it does not")));
+    }
+
+    private boolean hasSoundPrimary(Shard shard) {
+        return isActive(shard)
+                && view.nodesOf(shard.id()).stream().anyMatch(node -> node.primary() && node.up())
+                && shard.findings().stream()
+                        .noneMatch(finding -> DOUBTS.matcher(finding).lookingAt());
+    }
+
+    /** As after coordinators were restored from a backup that is older than the node's shard. */
+    private static Optional<String> keysInNoShard(Node node) {
+        return node.shard().isEmpty() && node.keys() > 0
+                ? Optional.of(node.agent() + " holds keys and is in no shard: see slotkeeper status, and delete the pod"
+                        + " if nobody needs them")
+                : Optional.empty();
+    }
+
+    private Stream<Shard> shardOf(Node node) {
+        return view.shards().stream().filter(shard -> node.shard().equals(Optional.of(shard.id())));
+    }
+
+    private static boolean isActive(Shard shard) {
+        return shard.state().equals("active");
+    }
+}

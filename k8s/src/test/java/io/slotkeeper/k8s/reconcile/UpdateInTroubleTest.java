@@ -1,0 +1,118 @@
+package io.slotkeeper.k8s.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.k8s.FakeCoordinators;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** People change the resource most when something is wrong: the update must neither take the last copy then, nor wait for ever. */
+class UpdateInTroubleTest extends LooksAtACluster {
+    private static final String PRIMARY = "demo-shard-0-0";
+    private static final String REPLICA = "demo-shard-0-1";
+    private static final String CHANGED = "shards: 1\nredis: {image: 'redis:8'}";
+
+    private Map<String, String> before;
+
+    @BeforeEach
+    void oneShard() {
+        coordinators = new FakeCoordinators("demo", 1, 2);
+        coordinators.registered(() -> uids().keySet());
+        user("shards: 1");
+        settle();
+        before = uids();
+    }
+
+    @Test
+    void serversWhoseAgentsCrashKeepTheirKeys() {
+        for (String pod : before.keySet()) {
+            pods.crashAgent(pod);
+            coordinators.silence(pod);
+        }
+        user(CHANGED);
+        settle();
+        assertBlockedBy(REPLICA + " may hold the only copy");
+    }
+
+    @Test
+    void aReplicaWhoseAgentCrashesIsReplacedWhileItsPrimaryServes() {
+        pods.crashAgent(REPLICA);
+        coordinators.silence(REPLICA);
+        coordinators.finding("s1", "AGENT_LOST: No reports from agent " + REPLICA);
+        user(CHANGED);
+        look();
+        assertThat(uids()).containsOnlyKeys(PRIMARY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PRIMARY_RESTARTED_EMPTY", "COPY_WITHHELD"})
+    void aReplicaThatMayHoldMoreThanItsPrimaryStays(String diagnosis) {
+        pods.loseReadiness(REPLICA);
+        coordinators.finding("s1", diagnosis + ": as the coordinators say it");
+        user(CHANGED);
+        settle();
+        assertBlockedBy(REPLICA + " may hold the only copy");
+    }
+
+    @Test
+    void noPodIsReplacedWhileTheCoordinatorsHaveNoMap() {
+        coordinators.formed(false);
+        user(CHANGED);
+        settle();
+        assertBlockedBy("lost the slot map");
+    }
+
+    @Test
+    void aShardThatTheCoordinatorsDoNotKnowKeepsItsKeys() {
+        coordinators = new FakeCoordinators("demo", 2, 2);
+        coordinators.registered(() -> uids().keySet());
+        user("shards: 2");
+        settle();
+        coordinators.forget("s2");
+        coordinators.refuse(Optional.of("the nodes hold keys"));
+        coordinators.finding("s1", "REPLICA_DOWN: so that the other shard is next");
+        before = uids();
+        user("shards: 2\nredis: {image: 'redis:8'}");
+        settle();
+        assertThat(uids()).isEqualTo(before);
+    }
+
+    @Test
+    void aNewShardIsFormedOfPodsThatWereCorrected() {
+        addAShardThatCannotStart();
+        pods.mendPod("demo-shard-1-0");
+        pods.mendPod("demo-shard-1-1");
+        user("shards: 2\nredis: {image: 'redis:8'}");
+        settle();
+        assertThat(coordinators.begun()).containsExactly("add-shard [demo-shard-1-0, demo-shard-1-1]");
+    }
+
+    @Test
+    void podsThatWereGivenUpAreNotWaitedFor() {
+        addAShardThatCannotStart();
+        user("shards: 2\nredis: {image: 'redis:8'}\nmaintenanceWindows: [{start: '02:00', minutes: 60}]");
+        settle();
+        assertThat(cluster().getStatus().update()).hasSize(2);
+        user("shards: 1");
+        settle();
+        assertThat(cluster().getStatus().update()).isEmpty();
+        assertThat(status("Progressing")).isEqualTo("False AsExpected");
+    }
+
+    private void addAShardThatCannotStart() {
+        pods.breakPod("demo-shard-1-0");
+        pods.breakPod("demo-shard-1-1");
+        user("shards: 2");
+        settle();
+    }
+
+    private void assertBlockedBy(String words) {
+        assertThat(uids()).isEqualTo(before);
+        assertThat(status("UpdateBlocked")).isEqualTo("True ShardNotSafe");
+        assertThat(condition("UpdateBlocked").getMessage()).contains(words);
+    }
+}
