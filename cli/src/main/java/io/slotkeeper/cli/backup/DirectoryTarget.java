@@ -36,14 +36,14 @@ public final class DirectoryTarget implements BackupTarget {
         this.directory = directory;
         try {
             Files.createDirectories(directory);
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            }
             if (Files.exists(directory.resolve(Manifest.NAME))) {
                 throw refused("a backup already");
             }
             if (!Files.exists(directory.resolve(UNFINISHED)) && !files().isEmpty()) {
                 throw refused("other files");
+            }
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
             Files.write(directory.resolve(UNFINISHED), new byte[0]);
             for (Path old : files()) {

@@ -1,11 +1,15 @@
 package io.slotkeeper.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +25,16 @@ class BackupShelfTest {
         Files.createDirectories(place);
         Files.createFile(place.resolve(file));
         return place;
+    }
+
+    @Test
+    void aDirectoryThatIsRefusedStaysAsItWas() throws IOException {
+        Set<PosixFilePermission> ofAll = PosixFilePermissions.fromString("rwxrwxrwx");
+        Files.setPosixFilePermissions(directory, ofAll);
+        Path other = Files.createFile(directory.resolve("dump.rdb"));
+        assertThatThrownBy(() -> new DirectoryTarget(directory)).hasMessageContaining("holds other files");
+        assertThat(Files.getPosixFilePermissions(directory)).isEqualTo(ofAll);
+        assertThat(other).exists();
     }
 
     @Test
