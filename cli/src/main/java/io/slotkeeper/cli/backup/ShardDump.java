@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.backup;
 
+import io.slotkeeper.cli.node.HalfMovedSlots;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardMap;
@@ -46,6 +47,7 @@ final class ShardDump implements Closeable {
     static ShardDump prepare(ShardMap.Shard shard, NodeAccess access) throws IOException, InterruptedException {
         ShardDump dump = new ShardDump(shard, access);
         try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
+            requireWholeSlots(primary);
             long wanted = primary.require("INFO", "replication").number("master_repl_offset");
             for (ShardNode replica : shard.nodes().subList(0, shard.nodes().size() - 1)) {
                 if (dump.isCaughtUp(replica, wanted)) {
@@ -56,6 +58,11 @@ final class ShardDump implements Closeable {
         }
         dump.link = NodeLink.open(shard.primary(), access);
         return dump;
+    }
+
+    private static void requireWholeSlots(NodeLink primary) throws IOException {
+        HalfMovedSlots.requireNone(
+                primary.node(), primary.ask("CLUSTER", "NODES").text());
     }
 
     private boolean isCaughtUp(ShardNode replica, long wanted) throws InterruptedException {
@@ -107,6 +114,10 @@ final class ShardDump implements Closeable {
                     control.require("CONFIG", "SET", SYNC_DELAY, delay);
                 }
             }
+        }
+        // Keys may have begun to leave since this was prepared.
+        try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
+            requireWholeSlots(primary);
         }
     }
 

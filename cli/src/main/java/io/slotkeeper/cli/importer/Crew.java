@@ -67,9 +67,11 @@ final class Crew implements Closeable {
         }
     }
 
-    /** Whether slots may move between its servers. */
-    boolean isClustered() {
-        return nodes.stream().anyMatch(SourceNode::clustered);
+    /** Complains when writes to the source may pass by the servers that are followed. */
+    void requireInCharge() throws IOException, InterruptedException {
+        for (Follower follower : followers) {
+            follower.requireInCharge();
+        }
     }
 
     List<SourceNode> nodes() {

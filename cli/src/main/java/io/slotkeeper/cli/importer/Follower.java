@@ -18,6 +18,9 @@ interface Follower extends Closeable {
     /** Whether everything before such a mark is in the cluster. */
     boolean hasReached(long end);
 
+    /** Complains unless all writes to its keys happen at the server that is followed. */
+    void requireInCharge() throws IOException, InterruptedException;
+
     /** Has all keys of these slots copied again, since the cluster may have lost some. */
     void copyAgain(SlotSet slots);
 

@@ -77,6 +77,7 @@ public final class Import {
         try {
             List<SourceNode> nodes = new SourceFinder(options).find();
             requireOther(nodes);
+            requireInCharge(nodes);
             boolean rest = prepare(resume);
             begun = true;
             mark.write();
@@ -108,6 +109,14 @@ public final class Import {
                         .anyMatch(node -> own.id().equals(node.address().id())));
         if (same) {
             throw new IOException(options.address() + " is a node of this very cluster");
+        }
+    }
+
+    private void requireInCharge(List<SourceNode> nodes) throws IOException, InterruptedException {
+        for (SourceNode node : nodes) {
+            try (SourceReader reader = new SourceReader(node, options.access())) {
+                reader.requireInCharge();
+            }
         }
     }
 
@@ -243,8 +252,9 @@ public final class Import {
         boolean done = false;
         try {
             fence.shut();
-            done = isComplete(begun) && requireNothingLost() && (!crew.isClustered() || isSourceSame());
-            if (done) {
+            if (isComplete(begun) && requireNothingLost() && isSourceSame()) {
+                crew.requireInCharge();
+                done = true;
                 mark.remove();
                 pauseNanos = System.nanoTime() - begun;
             }

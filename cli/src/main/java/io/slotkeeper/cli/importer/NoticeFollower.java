@@ -206,6 +206,11 @@ final class NoticeFollower implements Follower {
     }
 
     @Override
+    public void requireInCharge() throws IOException, InterruptedException {
+        control.requireInCharge();
+    }
+
+    @Override
     public synchronized void copyAgain(SlotSet slots) {
         again = again.union(slots);
     }

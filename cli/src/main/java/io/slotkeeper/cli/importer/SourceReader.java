@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.importer;
 
 import io.slotkeeper.cli.dump.DumpPayload;
+import io.slotkeeper.cli.node.HalfMovedSlots;
 import io.slotkeeper.cli.node.KeyText;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
@@ -175,6 +176,18 @@ final class SourceReader implements Closeable {
             }
             return absent;
         });
+    }
+
+    /** Complains unless all writes to its keys happen at this very server. */
+    void requireInCharge() throws IOException, InterruptedException {
+        Answer replication = ask("INFO", "replication");
+        if (replication.info("role").equals("slave")) {
+            throw new IOException(node.address() + " has become a replica: name its primary, "
+                    + replication.info("master_host") + ":" + replication.info("master_port"));
+        }
+        if (node.clustered()) {
+            HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES").text());
+        }
     }
 
     /** Asks the server something over the connection for database 0. */

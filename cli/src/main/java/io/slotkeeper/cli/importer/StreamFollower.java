@@ -105,9 +105,10 @@ final class StreamFollower implements Follower {
         DumpReader dump = new DumpReader(feed.dump().input(), true);
         for (Optional<DumpedKey> next = dump.next(); next.isPresent() && !closed; next = dump.next()) {
             DumpedKey key = next.get();
-            if (databases.takes(key.database())) {
-                intake.put(
-                        new SourceKey(key.database(), key.name()), new KeyState(key.payload(), key.expiresAtMillis()));
+            SourceKey name = new SourceKey(key.database(), key.name());
+            // What a node holds of others' slots is left over from a move, and must not take the place of the owner's.
+            if (databases.takes(key.database()) && reader.owns(name)) {
+                intake.put(name, new KeyState(key.payload(), key.expiresAtMillis()));
             }
         }
         copier.settle();
@@ -146,7 +147,9 @@ final class StreamFollower implements Follower {
 
     private void apply(Batch batch) throws IOException, InterruptedException {
         for (Batch.Forward forward : batch.forwards()) {
-            intake.forward(forward.key(), forward.command());
+            if (reader.owns(forward.key())) {
+                intake.forward(forward.key(), forward.command());
+            }
         }
         copier.copy(batch.reread());
         copier.settle();
@@ -171,6 +174,11 @@ final class StreamFollower implements Follower {
     @Override
     public boolean hasReached(long end) {
         return copied && applied >= end && again.get().isEmpty() && !copying;
+    }
+
+    @Override
+    public void requireInCharge() throws IOException, InterruptedException {
+        control.requireInCharge();
     }
 
     @Override

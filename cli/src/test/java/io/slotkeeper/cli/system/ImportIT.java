@@ -2,6 +2,7 @@ package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.cli.HalfMoved;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -62,8 +63,10 @@ class ImportIT {
 
     @AfterEach
     void end(SystemCluster cluster) {
-        source.close();
-        FreePorts.release(source.port());
+        if (source != null) {
+            source.close();
+            FreePorts.release(source.port());
+        }
         empty(cluster);
     }
 
@@ -128,6 +131,38 @@ class ImportIT {
             try (RedisProbe probe = new RedisProbe(source.address())) {
                 probe.command("CONFIG", "SET", "min-replicas-to-write", "0");
             }
+        }
+    }
+
+    /** Its primary would go on taking writes that nobody brings over. */
+    @Test
+    void thereIsNoCutOverFromAServerThatHasBecomeAReplica(SystemCluster cluster) {
+        start();
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisProbe probe = new RedisProbe(source.address())) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            // Nobody listens at this port of the test's: the replica keeps its data, and the import its stream.
+            int primary = FreePorts.reserve();
+            probe.command("REPLICAOF", "127.0.0.1", Integer.toString(primary));
+            importing.enter();
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isEqualTo(1);
+            assertThat(importing.output()).contains("has become a replica: name its primary, 127.0.0.1:" + primary);
+            assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
+            FreePorts.release(primary);
+        }
+    }
+
+    @Test
+    void aClusterWhoseReshardingIsStuckIsRefused(SystemCluster cluster) {
+        try (HalfMoved stuck = new HalfMoved()) {
+            stuck.beginToMove();
+            assertThat(cluster.cli("import", "redis://" + stuck.owner(), "--cut-over")
+                            .err())
+                    .contains("Nothing was imported: the slots 77 of", "half moved");
         }
     }
 
