@@ -264,6 +264,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     private void awaitHealthy(Duration timeout) {
         awaitCoordinators();
         Await.asserted(timeout, this::assertHealthy);
+        agents.takePrecedence();
     }
 
     private void assertHealthy() {
