@@ -144,8 +144,10 @@ public final class NodeLink implements Closeable {
 
     @Override
     public void close() {
-        try {
-            socket.close();
+        try (socket) {
+            // The JDK's TLS waits for the other end as for an answer, and a server's fork keeps that open while it
+            // saves.
+            socket.setSoTimeout(1);
         } catch (IOException e) {
             // It is of no use any more, closed or not.
             return;

@@ -1,0 +1,34 @@
+package io.slotkeeper.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.testkit.Certificates;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisBinary;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeLinkIT {
+    /** One that saves does not either, and gives its dump up when that is not read for a minute. */
+    @Test
+    void anEncryptedLinkIsClosedThoughTheServerDoesNotCloseItsEnd(@TempDir Path directory) throws IOException {
+        assumeTrue(RedisBinary.find().hasTls(), "this redis-server was built without TLS");
+        Certificates files = Certificates.in(directory);
+        SSLContext tls = ClientTls.context("--redis-tls", files.authority(), files.certificate(), files.key());
+        try (LocalRedisGroup group = LocalRedisGroup.start(RedisBinary.find(), 1, options -> options.withTls(files))) {
+            NodeLink link = NodeLink.open(
+                    new ShardNode("", "127.0.0.1", group.server(0).port()),
+                    new NodeAccess(RedisAccess.none(), Optional.of(tls), false));
+            group.server(0).sigstop();
+            assertThat(CompletableFuture.runAsync(link::close)).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+}
