@@ -97,10 +97,6 @@ final class AgentJvms implements AutoCloseable {
         servers.values().stream().filter(server -> !server.isAlive()).forEach(RedisServer::start);
     }
 
-    /**
-     * Else the JVM of all agents of a cluster gets no more of a busy machine than any one node, and fences primaries. Not from their start: that
-     * would starve the cluster of another test.
-     */
     void takePrecedence() {
         jvms.values().stream().distinct().forEach(JavaProcess::takePrecedence);
     }

@@ -236,6 +236,10 @@ final class CoordinatorJvms implements AutoCloseable {
         return new HostAndPort(own.host(), own.topology());
     }
 
+    void takePrecedence() {
+        jvms.values().forEach(JavaProcess::takePrecedence);
+    }
+
     @Override
     public void close() {
         jvms.values().forEach(JavaProcess::close);

@@ -264,7 +264,10 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     private void awaitHealthy(Duration timeout) {
         awaitCoordinators();
         Await.asserted(timeout, this::assertHealthy);
+        // Else the JVM of all agents gets no more of a busy machine than any one node, and fences primaries.
+        // Not from their start: that would starve the cluster of another test.
         agents.takePrecedence();
+        coordinators.takePrecedence();
     }
 
     private void assertHealthy() {
