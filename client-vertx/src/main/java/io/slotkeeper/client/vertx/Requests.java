@@ -1,14 +1,32 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.Resend;
-import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.impl.CommandImpl;
 import io.vertx.redis.client.impl.RequestImpl;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /** What Vert.x knows about a request beyond its public interface. */
 final class Requests {
+    /** Vert.x judges a command by its last key, which these do not change. */
+    private static final Set<String> TAKEN_FOR_READS = Set.of(
+            "bitop",
+            "georadius",
+            "georadiusbymember",
+            "geosearchstore",
+            "pfmerge",
+            "sdiffstore",
+            "sinterstore",
+            "sort",
+            "spublish",
+            "sunionstore",
+            "xreadgroup",
+            "zdiffstore",
+            "zinterstore",
+            "zrangestore",
+            "zunionstore");
+
     private Requests() {}
 
     /** Subscriptions and transactions; and scripts and the like, whose keys only a node can tell. */
@@ -18,8 +36,7 @@ final class Requests {
     }
 
     static boolean isReadOnly(Request request) {
-        // Vert.x takes SPUBLISH for a read.
-        return !request.command().equals(Command.SPUBLISH)
+        return !TAKEN_FOR_READS.contains(request.command().toString())
                 && ((CommandImpl) request.command()).isReadOnly(((RequestImpl) request).getArgs());
     }
 
