@@ -32,8 +32,8 @@ final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String RAFT = "raft";
     private static final long FIRST_TERM = 1;
-    /** What a first start that was cut short may leave behind. */
-    private static final Set<String> SET_UP_FIRST = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY);
+    /** What a first start that was cut short may leave behind, and what a file system of its own begins with. */
+    private static final Set<String> SET_UP_FIRST = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
 
     private final Path root;
     private final FileChannel lock;

@@ -88,6 +88,16 @@ class DataDirectoryIT {
     }
 
     @Test
+    void theRootOfANewFileSystemIsAnEmptyDirectory() throws IOException {
+        group.stop("c1");
+        delete(data);
+        Files.createDirectories(data.resolve("lost+found"));
+        try (DataDirectory opened = DataDirectory.open(group.options("c1"), LogGroup.FORMED)) {
+            assertThat(opened.isNew()).isTrue();
+        }
+    }
+
+    @Test
     void everyTruncationOfTheLogIsNoticed() throws Exception {
         kill();
         Path segment = only("log_inprogress_\\d+");
