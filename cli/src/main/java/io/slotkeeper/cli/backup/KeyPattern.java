@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.backup;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Which keys are meant, as {@code KEYS} and {@code SCAN} take it: {@code * ? [a-z] [^a]}, and a backslash before a sign that stands for itself. */
@@ -28,7 +29,7 @@ public final class KeyPattern {
             int end = sign == '[' ? text.indexOf(']', i + 1) : -1;
             if (sign == '*') {
                 // Several in a row mean no more than one, and would take a matcher ages.
-                regex.append(i > 0 && text.charAt(i - 1) == '*' ? "" : ".*");
+                regex.append(text.startsWith("*", i + 1) ? "" : ".*");
             } else if (sign == '?') {
                 regex.append('.');
             } else if (end > i + 1) {
@@ -45,9 +46,11 @@ public final class KeyPattern {
     private static String oneOf(String signs) {
         boolean none = signs.startsWith("^") && signs.length() > 1;
         StringBuilder regex = new StringBuilder(none ? "[^" : "[");
-        for (char sign : signs.substring(none ? 1 : 0).toCharArray()) {
-            regex.append(sign == '-' || Character.isLetterOrDigit(sign) ? "" : "\\")
-                    .append(sign);
+        for (int i = none ? 1 : 0; i < signs.length(); i++) {
+            int from = signs.charAt(i);
+            i += signs.startsWith("-", i + 1) && i + 2 < signs.length() ? 2 : 0;
+            int to = signs.charAt(i);
+            regex.append(String.format(Locale.ROOT, "\\x%02x-\\x%02x", Math.min(from, to), Math.max(from, to)));
         }
         return regex.append(']').toString();
     }

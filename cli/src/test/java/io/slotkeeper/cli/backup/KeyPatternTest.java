@@ -20,6 +20,9 @@ class KeyPatternTest {
         "a.c, abc, false",
         "a\\*, a*, true",
         "a\\*, ab, false",
+        "a\\**, a*b, true",
+        "h[c-a]llo, hbllo, true",
+        "h[-a]llo, h-llo, true",
         "[, [, true",
         "**ü*, grün, true",
     })
