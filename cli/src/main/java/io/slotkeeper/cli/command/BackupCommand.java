@@ -6,10 +6,11 @@ import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,14 +27,22 @@ public final class BackupCommand extends ClientCommand {
     void run(CoordinatorClient client, Terminal terminal) {
         String answer = output.ask(terminal, () -> client.get("/v1/backup"));
         try {
-            Path whole = file.toAbsolutePath();
-            Path partial = whole.resolveSibling(whole.getFileName() + ".part");
-            Files.write(partial, answer.getBytes(StandardCharsets.UTF_8));
-            Files.move(partial, whole, StandardCopyOption.REPLACE_EXISTING);
+            replace(file.toAbsolutePath(), answer);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "The backup cannot be written to " + file + ": " + e + ".", e);
         }
         terminal.message("Version " + Json.text(Json.parse(answer).path("version")) + " of the slot map is in " + file
                 + "; `slotkeeper coordinator restore` begins from it.");
+    }
+
+    /** A temporary file is for its owner only, as this has to be: it holds the hashes of declared users' passwords. */
+    private static void replace(Path whole, String text) throws IOException {
+        Path partial = Files.createTempFile(Objects.requireNonNullElse(whole.getParent(), whole), "backup", ".part");
+        try {
+            Files.writeString(partial, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.slotkeeper.testkit.WriteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,8 @@ class LostDisksIT implements PrintLogs.Source {
             restartForAHigherTerm();
             Path backup = cluster.scratch().resolve("backup.json");
             done(cluster.cli("coordinator", "backup", backup.toString()), "");
+            assertThat(backup).satisfies(file -> assertThat(Files.getPosixFilePermissions(file))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------")));
             History history = write();
 
             loseTheDisk();
