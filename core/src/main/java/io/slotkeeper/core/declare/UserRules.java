@@ -1,8 +1,10 @@
 package io.slotkeeper.core.declare;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,18 +27,25 @@ final class UserRules {
      * @param keepPasswords whether the present ones stay beside new ones
      */
     static String merge(String present, String given, boolean keepPasswords) {
-        boolean newRights = words(given).anyMatch(word -> !word.startsWith(HASH) && !STATES.contains(word));
-        boolean newPasswords = words(given).anyMatch(word -> word.startsWith(HASH) || word.equals("nopass"));
+        boolean newRights = words(given).anyMatch(word -> !isPassword(word) && !STATES.contains(word));
+        boolean newPasswords = words(given).anyMatch(UserRules::isPassword);
         boolean newState = words(given).anyMatch(STATES::contains);
         Stream<String> kept = words(present).filter(word -> {
             if (STATES.contains(word)) {
                 return !newState;
             }
-            boolean password = word.startsWith(HASH) || word.equals("nopass");
-            return password ? !newPasswords || keepPasswords : !newRights;
+            return isPassword(word) ? !newPasswords || keepPasswords : !newRights;
         });
-        String merged = Stream.concat(kept, words(given)).distinct().collect(Collectors.joining(" "));
+        // Rights count in their order, and selectors consist of several words: only passwords are there once.
+        Set<String> passwords = new HashSet<>();
+        String merged = Stream.concat(kept, words(given))
+                .filter(word -> !isPassword(word) || passwords.add(word))
+                .collect(Collectors.joining(" "));
         return words(merged).anyMatch(STATES::contains) ? merged : "on " + merged;
+    }
+
+    private static boolean isPassword(String word) {
+        return word.startsWith(HASH) || word.equals("nopass");
     }
 
     /** What is wrong with the rules of a user; absent when servers are to say. */

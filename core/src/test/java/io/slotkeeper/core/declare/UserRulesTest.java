@@ -16,6 +16,10 @@ class UserRulesTest {
         "on ~* +@all #1, ~a +get, false, on #1 ~a +get",
         "on ~* +@all #1, off, false, ~* +@all #1 off",
         "on nopass ~* +@all, #1, false, on ~* +@all #1",
+        "on ~* +@all #1, nopass, false, on ~* +@all nopass",
+        "on ~* +@all #1, #1, true, on ~* +@all #1",
+        "'', -flushall +@all -flushall, false, on -flushall +@all -flushall",
+        "'', (+get ~a) (+set ~a), false, on (+get ~a) (+set ~a)",
     })
     void whatIsNotSaidAnewStays(String present, String given, boolean keepPasswords, String merged) {
         assertThat(UserRules.merge(present, given, keepPasswords)).isEqualTo(merged);
