@@ -72,20 +72,19 @@ class HazelcastBusIT {
                 Hazelcast.newHazelcastInstance(HazelcastConfiguration.of(options("c1", Role.COORDINATOR, port, port)));
         try {
             ScheduledThreadPoolExecutor scheduler = HazelcastInternals.scheduler(member);
-            long tasks = regular(scheduler);
+            // On its only thread: a task that runs is not in the queue.
+            List<RunnableScheduledFuture<?>> tasks =
+                    scheduler.submit(() -> regular(scheduler)).get();
             HazelcastInternals.endIdleWork(member);
-            Awaitility.await()
-                    .untilAsserted(() -> assertThat(regular(scheduler)).isEqualTo(tasks - 1));
+            Awaitility.await().untilAsserted(() -> assertThat(tasks)
+                    .filteredOn(RunnableScheduledFuture::isCancelled)
+                    .hasSize(1));
             ScheduledThreadPoolExecutor metrics =
                     HazelcastInternals.metricsScheduler(member).orElseThrow();
             Awaitility.await().untilAsserted(() -> {
                 // Its second thread may have been at a task the first time.
                 HazelcastInternals.endIdleWork(member);
-                assertThat(metrics.getQueue().stream()
-                                .filter(task -> task instanceof RunnableScheduledFuture<?> scheduled
-                                        && scheduled.isPeriodic()
-                                        && !scheduled.isCancelled()))
-                        .isEmpty();
+                assertThat(regular(metrics)).isEmpty();
             });
         } finally {
             member.shutdown();
@@ -93,10 +92,11 @@ class HazelcastBusIT {
     }
 
     /** A member that has just started has others, too, each for once. */
-    private static long regular(ScheduledThreadPoolExecutor scheduler) {
+    private static List<RunnableScheduledFuture<?>> regular(ScheduledThreadPoolExecutor scheduler) {
         return scheduler.getQueue().stream()
-                .filter(task -> task instanceof RunnableScheduledFuture<?> scheduled && scheduled.isPeriodic())
-                .count();
+                .<RunnableScheduledFuture<?>>map(task -> (RunnableScheduledFuture<?>) task)
+                .filter(task -> task.isPeriodic() && !task.isCancelled())
+                .toList();
     }
 
     @Test
