@@ -61,8 +61,7 @@ final class ShardDump implements Closeable {
     }
 
     private static void requireWholeSlots(NodeLink primary) throws IOException {
-        HalfMovedSlots.requireNone(
-                primary.node(), primary.ask("CLUSTER", "NODES").text());
+        HalfMovedSlots.requireNone(primary.node(), primary.ask("CLUSTER", "NODES"));
     }
 
     private boolean isCaughtUp(ShardNode replica, long wanted) throws InterruptedException {

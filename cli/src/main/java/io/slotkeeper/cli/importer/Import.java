@@ -77,8 +77,9 @@ public final class Import {
         try {
             List<SourceNode> nodes = new SourceFinder(options).find();
             requireOther(nodes);
-            requireInCharge(nodes);
             boolean rest = prepare(resume);
+            // Not before a fence that was left is lifted: nobody could finish a move behind it.
+            requireInCharge(nodes);
             begun = true;
             mark.write();
             try (LossWatch first = new LossWatch(target)) {

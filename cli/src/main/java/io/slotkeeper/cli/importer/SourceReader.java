@@ -186,7 +186,7 @@ final class SourceReader implements Closeable {
                     + replication.info("master_host") + ":" + replication.info("master_port"));
         }
         if (node.clustered()) {
-            HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES").text());
+            HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** What Vert.x knows about a request beyond its public interface. */
 final class Requests {
-    /** Vert.x judges a command by its last key, which these do not change. */
+    /** Writes that Vert.x takes for reads: it judges a command by what its last key is marked as. */
     private static final Set<String> TAKEN_FOR_READS = Set.of(
             "bitop",
             "georadius",
