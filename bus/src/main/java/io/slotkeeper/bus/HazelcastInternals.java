@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
-/** What no public method of Hazelcast does. Beside {@link MemberStart} this is the one place that uses its internal classes. Stateless. */
+/** What no public method of Hazelcast does. Beside {@link MemberStart} and {@link PatientJoiner} this is the one place that uses its internal classes. Stateless. */
 final class HazelcastInternals {
     private static final String LOOK_AT_FUTURES = "CompletableFutureTask{}";
 

@@ -2,7 +2,6 @@ package io.slotkeeper.bus;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.SocketInterceptorConfig;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
@@ -10,6 +9,7 @@ import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.nio.MemberSocketInterceptor;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import java.util.Optional;
@@ -20,19 +20,24 @@ final class MemberStart {
 
     /** Joins or begins a cluster; blocks. */
     static HazelcastInstance run(Config config, Optional<ClusterIdentity> identity) {
-        if (identity.isEmpty()) {
-            return Hazelcast.newHazelcastInstance(config);
-        }
-        config.getAdvancedNetworkConfig()
+        DefaultNodeContext context = identity.isEmpty() ? new Patient() : new Guarded(new MemberGate(identity.get()));
+        identity.ifPresent(present -> config.getAdvancedNetworkConfig()
                 .getEndpointConfigs()
                 .get(EndpointQualifier.MEMBER)
-                .setSocketInterceptorConfig(new SocketInterceptorConfig().setEnabled(true));
-        return HazelcastInstanceFactory.newHazelcastInstance(
-                config, config.getInstanceName(), new Guarded(new MemberGate(identity.get())));
+                .setSocketInterceptorConfig(new SocketInterceptorConfig().setEnabled(true)));
+        return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), context);
     }
 
-    /** As usual, but with a gate. */
-    private static final class Guarded extends DefaultNodeContext {
+    /** As usual, but with our joiner. */
+    private static class Patient extends DefaultNodeContext {
+        @Override
+        public Joiner createJoiner(Node node) {
+            return new PatientJoiner(node);
+        }
+    }
+
+    /** With a gate too. */
+    private static final class Guarded extends Patient {
         private final MemberGate gate;
 
         Guarded(MemberGate gate) {

@@ -16,12 +16,15 @@ import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.FreePorts;
 import io.vertx.core.Future;
 import java.io.Serializable;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RunnableScheduledFuture;
@@ -111,10 +114,7 @@ class HazelcastBusIT {
         await(Future.all(starting));
         System.out.println("MEASURED 1 coordinator + 6 agents in one JVM: "
                 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) + " ms");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(
-                        starting.get(0).result().members())
-                .extracting(BusMember::name)
-                .containsExactlyInAnyOrder("c1", "a1", "a2", "a3", "a4", "a5", "a6"));
+        awaitMembers(starting.get(0).result(), "c1", "a1", "a2", "a3", "a4", "a5", "a6");
         await(Future.all(starting.stream().map(bus -> bus.result().close()).toList()));
     }
 
@@ -140,6 +140,42 @@ class HazelcastBusIT {
         }
     }
 
+    /** A coordinator that starts has its port for seconds before it answers there. */
+    @Test
+    void anAgentWaitsIdlyForACoordinatorThatDoesNotAnswerYet() throws Exception {
+        int port = FreePorts.reserve();
+        ClusterBus first = await(HazelcastBus.start(options("c1", Role.COORDINATOR, port, port)));
+        ClusterBus agent = await(HazelcastBus.start(options("idle", Role.AGENT, FreePorts.reserve(), port)));
+        awaitMembers(first, "c1", "idle");
+        await(first.close());
+        awaitMembers(agent, "idle");
+        try (ServerSocket silent = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
+            silent.accept().close();
+            Duration before = processorTime("member-idle");
+            Awaitility.await()
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> processorTime("member-idle").minus(before).toMillis() < 1000);
+        }
+        ClusterBus again = await(HazelcastBus.start(options("c1", Role.COORDINATOR, port, port)));
+        awaitMembers(again, "c1", "idle");
+        await(Future.all(agent.close(), again.close()));
+    }
+
+    private static Duration processorTime(String thread) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return Arrays.stream(threads.dumpAllThreads(false, false, 0))
+                .filter(each -> each.getThreadName().equals(thread))
+                .map(each -> Duration.ofNanos(threads.getThreadCpuTime(each.getThreadId())))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void awaitMembers(ClusterBus bus, String... names) {
+        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(bus.members())
+                .extracting(BusMember::name)
+                .containsExactlyInAnyOrder(names));
+    }
+
     /** As in Kubernetes: seeds are names, and a name is of another address than one's own. */
     @Test
     void seedsMayBeNamesOfOtherHosts() throws Exception {
@@ -163,9 +199,7 @@ class HazelcastBusIT {
         ClusterBus c2 =
                 await(HazelcastBus.start(certified(directory, "c2", Role.COORDINATOR, FreePorts.reserve(), port)));
         ClusterBus a1 = await(HazelcastBus.start(certified(directory, "a1", Role.AGENT, FreePorts.reserve(), port)));
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(c1.members())
-                .extracting(BusMember::name)
-                .containsExactlyInAnyOrder("c1", "c2", "a1"));
+        awaitMembers(c1, "c1", "c2", "a1");
         assertThat(c1.isEventBusShared()).isFalse();
         HazelcastInstance stranger = Hazelcast.newHazelcastInstance(
                 HazelcastConfiguration.of(options("c3", Role.COORDINATOR, FreePorts.reserve(), port)));

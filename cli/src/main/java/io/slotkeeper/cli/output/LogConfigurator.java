@@ -21,6 +21,8 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             Map.entry("io.slotkeeper", Level.INFO),
             // A member that leaves is told by our own log; theirs has hundreds of lines about it.
             Map.entry("com.hazelcast", Level.ERROR),
+            // Hazelcast writes under the name of this subclass.
+            Map.entry("io.slotkeeper.bus.PatientJoiner", Level.ERROR),
             Map.entry("io.vertx.core.eventbus.impl.clustered", Level.ERROR),
             // What fails when a member dies in the middle of a join is tried again; what becomes of it stands in our
             // own log.
