@@ -1,10 +1,8 @@
 package io.slotkeeper.cli.system;
 
-import io.slotkeeper.cli.Cli;
-import io.slotkeeper.cli.process.DefaultLauncher;
+import io.slotkeeper.cli.Main;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Several {@code slotkeeper agent} in one process, for tests in which none of them dies alone: most of what an agent costs is its JVM. */
 public final class AgentsMain {
@@ -23,9 +21,7 @@ public final class AgentsMain {
             agents.get(agents.size() - 1).add(word);
         }
         for (List<String> words : agents) {
-            new Thread(() ->
-                            System.exit(new Cli(Map.of(), new DefaultLauncher()).execute(words.toArray(String[]::new))))
-                    .start();
+            new Thread(() -> Main.main(words.toArray(String[]::new))).start();
         }
     }
 }

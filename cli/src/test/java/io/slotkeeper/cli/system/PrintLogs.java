@@ -12,7 +12,8 @@ final class PrintLogs implements TestExecutionExceptionHandler {
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable throwable) throws Throwable {
-        throw LogTails.explain(
-                ((Source) context.getRequiredTestInstance()).cluster().logs(), throwable);
+        SystemCluster cluster = ((Source) context.getRequiredTestInstance()).cluster();
+        // One that did not start has printed them itself.
+        throw cluster == null ? throwable : LogTails.explain(cluster.logs(), throwable);
     }
 }
