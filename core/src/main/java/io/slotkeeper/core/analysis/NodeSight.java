@@ -109,6 +109,11 @@ public record NodeSight(
         return isIn(ProcessState.GONE) || isSupplanted();
     }
 
+    /** Its agent says that it is gone, or nobody hears the agent nor reaches the node. */
+    public boolean isDead() {
+        return isGone() || (agentLost && reachable.filter(reached -> !reached).isPresent());
+    }
+
     /** It is gone because its agent has killed it, and said so. */
     public boolean isKilled() {
         return isGone() && killed != KillReason.NONE;

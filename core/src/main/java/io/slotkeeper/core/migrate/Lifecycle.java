@@ -30,6 +30,13 @@ final class Lifecycle {
         if (port.state().hasToWait(queued.plan())) {
             return;
         }
+        Optional<String> lastCopy = queued.plan().kind() == OperationKind.REMOVE_REPLICA
+                ? port.lastCopy(queued.plan().nodes())
+                : Optional.empty();
+        if (lastCopy.isPresent()) {
+            change(queued, OperationState.ABORTED, OUTDATED, lastCopy.get() + ".");
+            return;
+        }
         try {
             OperationPlan plan = MovePlans.renewed(port.state().map(), queued.plan());
             if (plan.moves().equals(queued.plan().moves())) {

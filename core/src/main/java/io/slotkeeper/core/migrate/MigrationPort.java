@@ -67,6 +67,9 @@ public interface MigrationPort {
     /** What nodes have yet to do before an operation without open work has ended, one clause; empty when nothing. */
     Optional<String> awaited(Operation operation);
 
+    /** Why one of these nodes may not leave its shard now; empty when all may. */
+    Optional<String> lastCopy(List<Node> leaving);
+
     /** Warns people of something that no record says; it stands in the history. */
     void warn(String shard, String code, String text);
 

@@ -10,6 +10,7 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.membership.NodesAwaited;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -199,6 +200,11 @@ public final class Migrations implements MigrationPort {
     @Override
     public Optional<String> awaited(Operation operation) {
         return awaited.of(operation);
+    }
+
+    @Override
+    public Optional<String> lastCopy(List<Node> leaving) {
+        return LastCopies.among(context, leaving);
     }
 
     @Override

@@ -136,7 +136,7 @@ public final class LostShards {
 
     /** Whether a replica whose agent is silent still holds the data matters when the primary is lost. */
     private void probeSilent(ShardView view) {
-        if (!isDead(view.primary()) || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
+        if (!view.primary().isDead() || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
             probedNanos.remove(view.shard().id());
             return;
         }
@@ -147,13 +147,6 @@ public final class LostShards {
                     .filter(NodeSight::agentLost)
                     .forEach(replica -> context.emit(new Effect.Probe(replica.node())));
         }
-    }
-
-    /** Its agent says that it is gone, or nobody hears the agent nor reaches the node. */
-    private static boolean isDead(NodeSight node) {
-        return node.isGone()
-                || (node.agentLost()
-                        && node.reachable().filter(reached -> !reached).isPresent());
     }
 
     /**
@@ -174,7 +167,7 @@ public final class LostShards {
                     "shard " + id + " is " + shard.state().label() + "; try again in a moment");
         }
         ShardView view = context.view(shard);
-        Optional<NodeSight> alive = view.nodes().filter(node -> !isDead(node)).findFirst();
+        Optional<NodeSight> alive = view.nodes().filter(node -> !node.isDead()).findFirst();
         if (alive.isPresent()) {
             throw new RefusedException(
                     RefusalCode.NODE_ALIVE,

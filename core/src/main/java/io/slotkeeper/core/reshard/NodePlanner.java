@@ -7,6 +7,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
@@ -88,6 +89,9 @@ final class NodePlanner {
                         "node '" + node.agent() + "' is in no shard; only a replica can be removed from one");
             }
         }
+        LastCopies.among(context, nodes).ifPresent(why -> {
+            throw new RefusedException(RefusalCode.PRIMARY_DOWN, why);
+        });
         String text = nodes.stream()
                 .map(node -> node.agent() + " (" + node.address() + ") of shard "
                         + shardOf(node).orElseThrow().id())

@@ -2,6 +2,7 @@ package io.slotkeeper.core.reshard;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.migrate.PlanWeighing;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
@@ -25,7 +26,7 @@ public final class OperationRequests {
     private final LoopContext context;
     private final OperationPlanner planner;
     private final PlanWeighing scales;
-    /** Who waits for which proposal. */
+
     public OperationRequests(LoopContext context, PlanWeighing scales) {
         this.context = context;
         this.scales = scales;
@@ -109,9 +110,20 @@ public final class OperationRequests {
                     RefusalCode.WRONG_STATE,
                     "operation " + operation.id() + " is " + operation.state().label() + " and cannot be "
                             + past(steer.action()));
-        } else {
-            propose(requestId, operation.id(), record.get());
+            return;
         }
+        lastCopy(operation, steer)
+                .ifPresentOrElse(
+                        why -> context.refuse(requestId, RefusalCode.PRIMARY_DOWN, why),
+                        () -> propose(requestId, operation.id(), record.get()));
+    }
+
+    /** Replicas that an aborted operation has added leave again. */
+    private Optional<String> lastCopy(Operation operation, OperationRequest.Steer steer) {
+        return steer.action() == OperationRequest.Action.ABORT
+                        && operation.plan().kind() == OperationKind.ADD_REPLICA
+                ? LastCopies.among(context, operation.plan().nodes())
+                : Optional.empty();
     }
 
     private Optional<SlotMapRecord> record(Operation operation, OperationRequest.Steer steer) {

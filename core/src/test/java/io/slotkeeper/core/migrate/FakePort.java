@@ -160,6 +160,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public Optional<String> lastCopy(List<Node> leaving) {
+        return Optional.empty();
+    }
+
+    @Override
     public void warn(String shard, String code, String text) {
         warnings.add(code + " " + text);
     }

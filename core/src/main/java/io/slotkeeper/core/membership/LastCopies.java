@@ -1,0 +1,45 @@
+package io.slotkeeper.core.membership;
+
+import io.slotkeeper.core.analysis.Evidence;
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
+import java.util.List;
+import java.util.Optional;
+
+/** A replica that leaves its shard is emptied, so one that may hold what its primary has lost has to stay. */
+public final class LastCopies {
+    private LastCopies() {}
+
+    /** Why one of these nodes may not leave its shard now, and the remedy; empty when all may. */
+    public static Optional<String> among(ClusterModel cluster, List<Node> leaving) {
+        return leaving.stream()
+                .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
+                        .map(cluster::view)
+                        .filter(view -> holdsKeys(cluster.sight(node)) && isAtRisk(view))
+                        .map(view -> sentence(node, view.shard().id())))
+                .findFirst();
+    }
+
+    private static boolean holdsKeys(NodeSight node) {
+        return node.isUpAs(NodeRole.REPLICA) && node.view().orElseThrow().keys() > 0;
+    }
+
+    /** A primary that is merely slow, or whose agent is away while it answers, has its data. */
+    private static boolean isAtRisk(ShardView view) {
+        NodeSight primary = view.primary();
+        return !view.shard().slots().isEmpty()
+                && (primary.isDead()
+                        || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
+                        || Evidence.restartedEmpty(view));
+    }
+
+    private static String sentence(Node node, String shard) {
+        return "the primary of shard " + shard + " is down or has lost keys, and node '" + node.agent()
+                + "' would be emptied of what may be their last copy; wait until the shard serves, run `slotkeeper failover "
+                + shard + "`, or stop the node first if its data is of no use";
+    }
+}

@@ -1,0 +1,125 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
+import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
+import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A replica that leaves is emptied. Failovers of its shard are paused here, so it stays the only node with the keys. */
+class LastCopyScenarioTest {
+    private static final long KEYS = 500;
+
+    private final StagedCluster cluster = StagedCluster.formed(2, 1);
+    private final FakeAgent primary = cluster.primaryOf("s1");
+    private final FakeAgent replica = cluster.replicasOf("s1").get(0);
+
+    @BeforeEach
+    void fillAndPause() {
+        cluster.write("s1", KEYS);
+        cluster.request(new MaintenanceRequest.Pause("s1", 600_000, ""));
+        cluster.run(1000);
+    }
+
+    @Test
+    void theReplicaOfADeadPrimaryStays() {
+        cluster.crash(primary);
+        assertRemovalIsRefused();
+    }
+
+    @Test
+    void theReplicaOfALostHostStays() {
+        primary.stop();
+        cluster.crash(primary);
+        assertRemovalIsRefused();
+    }
+
+    /** No pause holds that failover up; a drain does. */
+    @Test
+    void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
+        cluster.request(new MaintenanceRequest.Drain(replica.name(), 5000, false));
+        cluster.run(1000);
+        cluster.restartUnseen(primary, true);
+        assertRemovalIsRefused();
+    }
+
+    @Test
+    void aReplicaLeavesWhileOnlyThePrimarysAgentIsAway() {
+        primary.stop();
+        cluster.run(3000);
+        accepted(cluster, removal());
+        assertThat(cluster.shard("s1").replicas()).isEmpty();
+    }
+
+    @Test
+    void oneThatSomebodyHasStoppedLeaves() {
+        cluster.crash(primary);
+        cluster.crash(replica);
+        cluster.run(3000);
+        accepted(cluster, removal());
+        assertThat(cluster.shard("s1").replicas()).isEmpty();
+    }
+
+    @Test
+    void aRemovalThatHasWaitedLooksAgain() {
+        Operation before = accepted(
+                cluster, request(OperationKind.ADD_REPLICA, "s2", spare(cluster).name()));
+        accepted(cluster, steer(before, OperationRequest.Action.PAUSE));
+        Operation queued = accepted(cluster, removal());
+        cluster.crash(primary);
+        cluster.run(3000);
+        accepted(cluster, steer(before, OperationRequest.Action.ABORT));
+
+        assertThat(awaitEnd(cluster, queued)).isEqualTo(OperationState.ABORTED);
+        assertThat(state(cluster, queued).status().text()).contains("last copy");
+        assertKeeps(replica);
+    }
+
+    @Test
+    void theAdditionOfAReplicaThatHasItsCopyIsNotTakenBack() {
+        FakeAgent added = spare(cluster);
+        Operation addition = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", added.name()));
+        accepted(cluster, steer(addition, OperationRequest.Action.PAUSE));
+        assertThat(cluster.runUntil(() -> added.node().keys() >= KEYS, 20_000)).isTrue();
+        cluster.crash(replica);
+        cluster.crash(primary);
+        cluster.run(3000);
+
+        assertThat(refused(cluster, steer(addition, OperationRequest.Action.ABORT)))
+                .isEqualTo(RefusalCode.PRIMARY_DOWN);
+        assertKeeps(added);
+    }
+
+    private void assertRemovalIsRefused() {
+        cluster.run(3000);
+        assertThat(refused(cluster, removal())).isEqualTo(RefusalCode.PRIMARY_DOWN);
+        assertKeeps(replica);
+    }
+
+    private void assertKeeps(FakeAgent node) {
+        cluster.run(10_000);
+        assertThat(cluster.shard("s1").replica(node.node().id())).isPresent();
+        assertThat(node.node().keys()).isGreaterThanOrEqualTo(KEYS);
+    }
+
+    private OperationRequest removal() {
+        return request(OperationKind.REMOVE_REPLICA, "", replica.name());
+    }
+
+    private static OperationRequest steer(Operation operation, OperationRequest.Action action) {
+        return new OperationRequest.Steer(operation.id(), action, 0);
+    }
+}
