@@ -46,6 +46,8 @@
     <unit.forks>1</unit.forks>
     <!-- Most tests end before a compiler has earned what it costs; the modules that compute override it. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
+    <!-- With its own limits for inlining it takes two fifths of their processor time. -->
+    <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
     <tests.jvm>${tests.compiler} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>

@@ -12,7 +12,7 @@
   <description>Pure decisions: slots, slot map, records, detection, analysis, planners, control loop. JDK only.</description>
 
   <properties>
-    <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-testkit</layer.shared>
-    <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
   </properties>
 
   <dependencies>

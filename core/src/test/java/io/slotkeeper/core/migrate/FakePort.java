@@ -109,9 +109,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public SlotSet owned(Node node) {
-        return SlotSet.ofSlots(nodes.get(node.id()).owners.entrySet().stream()
-                .filter(owner -> owner.getValue().equals(node.id()))
-                .mapToInt(Map.Entry::getKey));
+        return nodes.get(node.id()).owners.of(node.id());
     }
 
     @Override

@@ -55,7 +55,7 @@ class FakeSlotNodes {
     /** What one node believes and holds. */
     static final class FakeSlots {
         long configEpoch;
-        final Map<Integer, NodeId> owners = new TreeMap<>();
+        final SlotOwners owners = new SlotOwners();
         final Map<Integer, NodeId> importing = new TreeMap<>();
         final Map<Integer, NodeId> migrating = new TreeMap<>();
         final Map<Integer, Long> keys = new TreeMap<>();
@@ -71,8 +71,10 @@ class FakeSlotNodes {
         this.state = state;
         state.map().shards().forEach(shard -> shard.nodes().forEach(node -> {
             FakeSlots slots = new FakeSlots();
-            state.map().shards().forEach(owner -> owner.slots().stream()
-                    .forEach(slot -> slots.owners.put(slot, owner.primary().id())));
+            state.map()
+                    .shards()
+                    .forEach(owner ->
+                            slots.owners.put(owner.slots(), owner.primary().id()));
             nodes.put(node.id(), slots);
         }));
         state.map().shards().forEach(shard -> shard.slots().stream()
@@ -404,9 +406,7 @@ class FakeSlotNodes {
         FakeSlots fresh = nodes.get(heir.id());
         fresh.owners.putAll(old.owners);
         SlotSet owned = state.map().shard(shard).orElseThrow().slots();
-        owned.stream()
-                .filter(slot -> former.equals(old.owners.get(slot)))
-                .forEach(slot -> fresh.owners.put(slot, heir.id()));
+        fresh.owners.put(owned.intersect(old.owners.of(former)), heir.id());
         fresh.keys.clear();
         fresh.keys.putAll(old.keys);
         fresh.writes.clear();
@@ -421,10 +421,11 @@ class FakeSlotNodes {
         for (SlotMark mark : OpenSlots.marksOf(state, shard, heir.id())) {
             mark.slots().stream().forEach(slot -> setSlot(heir.id(), slot, mark));
         }
-        nodes.values().forEach(node -> owned.stream()
-                .filter(slot -> heir.id().equals(fresh.owners.get(slot)))
-                .filter(slot -> !node.importing.containsKey(slot))
-                .forEach(slot -> node.owners.put(slot, heir.id())));
+        SlotSet claimed = owned.intersect(fresh.owners.of(heir.id()));
+        for (FakeSlots node : nodes.values()) {
+            SlotSet imported = SlotSet.ofSlots(node.importing.keySet().stream().mapToInt(Integer::intValue));
+            node.owners.put(claimed.minus(imported), heir.id());
+        }
     }
 
     /** A client writes to whoever serves the slot; false while that one has writes wait. */

@@ -179,7 +179,7 @@ class MigratorFaultsTest extends MovedSlots {
             migrator.attend();
             port.step(random, 0);
         }
-        assertThat(port.node(4).owners).containsEntry(slot, id(4));
+        assertThat(port.node(4).owners.get(slot)).isEqualTo(id(4));
         assertThat(waited).as(tail()).isTrue();
     }
 
