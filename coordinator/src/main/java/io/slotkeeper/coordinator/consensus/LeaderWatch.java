@@ -4,8 +4,10 @@ import io.slotkeeper.bus.access.ClusterIdentity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
     private static final long EVERY_MILLIS = 50;
-    /** While this one leads. */
+    /** While this one leads, or has a connection, which tells of its end by itself. */
     private static final long AT_REST_MILLIS = 250;
 
     /** While nobody else votes. */
@@ -72,6 +74,17 @@ final class LeaderWatch implements AutoCloseable {
                     .build();
         }
 
+        /** Calls back, on any thread, whenever the connection opens or ends. */
+        void onChange(Runnable changed) {
+            ConnectivityState state = channel.getState(false);
+            if (state != ConnectivityState.SHUTDOWN) {
+                channel.notifyWhenStateChanged(state, () -> {
+                    onChange(changed);
+                    changed.run();
+                });
+            }
+        }
+
         /** Whether it was open once, was closed, and cannot be opened again. Connects when it is not open. */
         boolean isRefused() {
             ConnectivityState state = channel.getState(true);
@@ -98,11 +111,13 @@ final class LeaderWatch implements AutoCloseable {
         this.group = group;
         this.voters = voters;
         this.leader = leader;
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
+        ThreadFactory named = task -> {
             Thread daemon = new Thread(task, "leader-watch-" + server.getId());
             daemon.setDaemon(true);
             return daemon;
-        });
+        };
+        // A connection tells of its end also when the watch is closed.
+        this.thread = new ScheduledThreadPoolExecutor(1, named, new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Names who stands first: the one that has run for the longest is the quickest. Before, the ids decide. */
@@ -129,9 +144,8 @@ final class LeaderWatch implements AutoCloseable {
         try {
             Optional<String> known = leader.get();
             boolean leads = known.equals(Optional.of(self));
-            long whileLeading = voters.get().size() == 1 ? ALONE_MILLIS : AT_REST_MILLIS;
-            pauseMillis = leads ? whileLeading : EVERY_MILLIS;
             follow(leads ? Optional.empty() : known);
+            pauseMillis = nextPauseMillis(leads);
             if (link.filter(Link::isRefused).isPresent()) {
                 RaftPeer gone = link.get().peer;
                 drop();
@@ -145,6 +159,13 @@ final class LeaderWatch implements AutoCloseable {
         }
     }
 
+    private long nextPauseMillis(boolean leads) {
+        if (leads) {
+            return voters.get().size() == 1 ? ALONE_MILLIS : AT_REST_MILLIS;
+        }
+        return link.filter(each -> each.wasOpen).isPresent() ? AT_REST_MILLIS : EVERY_MILLIS;
+    }
+
     private void follow(Optional<String> wanted) {
         if (link.map(each -> id(each.peer)).equals(wanted)) {
             return;
@@ -154,6 +175,7 @@ final class LeaderWatch implements AutoCloseable {
                 .filter(voter -> wanted.equals(Optional.of(id(voter))))
                 .findFirst()
                 .map(peer -> new Link(peer, tls));
+        link.ifPresent(fresh -> fresh.onChange(() -> thread.execute(this::look)));
     }
 
     private void drop() {
