@@ -202,7 +202,7 @@ final class Leadership {
     /**
      * An agent reported.
      *
-     * @param news whether it says something new; a shard where nothing is under way is looked at with the next tick otherwise
+     * @param news whether it says something new; a shard where no promotion may be waiting is looked at with the next tick otherwise
      */
     void heard(AgentReport report, FailureDetector.Hearing hearing, boolean news) {
         if (!context.state().initialized()) {
@@ -221,8 +221,13 @@ final class Leadership {
     }
 
     private boolean isAtRest(Shard shard) {
-        return shard.state() == ShardState.ACTIVE
-                && !context.state().operations().hasLive();
+        return shard.state() == ShardState.ACTIVE && !isUndecided(shard);
+    }
+
+    /** Servers move slots from or to the shard by themselves, and have not said yet who owns them. */
+    private boolean isUndecided(Shard shard) {
+        Operations known = context.state().operations();
+        return known.hasLive() && known.undecided().contains(shard.id());
     }
 
     /** The node that a report is about; the registered one when the node has not answered this agent process yet. */
@@ -246,8 +251,7 @@ final class Leadership {
         reconciler.attendTo(shard);
         watchedRepairs.attendTo(shard);
         formation.attendTo(shard);
-        Operations known = context.state().operations();
-        if (known.hasLive() && known.undecided().contains(shard.id())) {
+        if (isUndecided(shard)) {
             // An election may be waiting for the end of a move.
             migrations.attend();
         }

@@ -122,10 +122,16 @@ public final class Differences {
             Stream<Node> nodes,
             Function<NodeCondition, Optional<SortedMap<String, String>>> kind,
             boolean missingCounts) {
-        Map<Node, SortedMap<String, String>> known = nodes.map(context::sight)
+        List<Map.Entry<Node, SortedMap<String, String>>> told = nodes.map(context::sight)
                 .filter(NodeSight::isUp)
                 .flatMap(sight -> sight.condition().flatMap(kind).map(has -> Map.entry(sight.node(), has)).stream())
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .toList();
+        // As nearly always; this is asked twice a second.
+        if (told.stream().allMatch(node -> node.getValue().equals(told.get(0).getValue()))) {
+            return Optional.empty();
+        }
+        Map<Node, SortedMap<String, String>> known =
+                told.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         SortedSet<String> names = new TreeSet<>();
         known.values().forEach(has -> names.addAll(has.keySet()));
         List<String> texts = names.stream()
