@@ -105,6 +105,26 @@ class CopySlotsIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void theCopiesOfFullSlotsAreDeletedAFewAtATime(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formed(binary);
+                SlotData data = new SlotData(harness.redis.addresses()).fill("f", EACH.subList(0, 3), 500, 3)) {
+            prepare(harness);
+            copy(harness, CopyStep.BEGIN, 0);
+            copyAll(harness);
+            assertThat(ask(harness, 1, "DBSIZE")).isEqualTo(1500L);
+
+            purgeAll(harness, 1, 0);
+
+            assertThat(ask(harness, 1, "DBSIZE")).isEqualTo(0L);
+            assertThat((String) ask(harness, 1, "INFO", "commandstats"))
+                    .as("six steps at least, some of them with two slots")
+                    .containsPattern("cmdstat_unlink:calls=([6-9]|1[0-9]),");
+            assertThat(data.differences()).isEmpty();
+        }
+    }
+
     static Object ask(AgentHarness harness, int node, String... words) {
         try (RedisProbe probe = new RedisProbe(harness.redis.addresses().get(node))) {
             return probe.command(words);

@@ -20,7 +20,7 @@ final class Dialogue {
 
     /** What was written, to be sent. */
     static Buffer bufferOf(RespWriter commands) {
-        return Buffer.buffer().appendBytes(commands.array(), 0, commands.length());
+        return Buffer.buffer(commands.length()).appendBytes(commands.array(), 0, commands.length());
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 final class KeyList {
     /** Enough to go on with, and no long answer. */
-    private static final int KEYS_AT_ONCE = 1000;
+    private static final int KEYS_AT_ONCE = 250;
 
     private static final int SLOTS_AT_ONCE = 64;
     private static final String ALL_KEYS = "1000000000";

@@ -29,8 +29,6 @@ final class KeyPump {
     private static final byte[] FOR_EVER = {'0'};
     private static final byte[] LINE_BREAK = {'\r', '\n'};
 
-    /** The node serves its clients between two parts of so many keys. */
-    private static final int PART = 16;
     /** About so many bytes are on their way at most. */
     private static final long MOST_BYTES = 512 * 1024;
 
@@ -52,6 +50,10 @@ final class KeyPump {
     private final AnswerTimer targetTimer;
 
     private final Deque<byte[]> dumped = new ArrayDeque<>();
+    /** Both are used again and again: the agent's heap is small, and each collection of it takes a processor for milliseconds. */
+    private final RespWriter toSource = new RespWriter();
+
+    private final RespWriter toTarget = new RespWriter();
     private final ReplyLine sourceLine = new ReplyLine();
     private final ReplyLine targetLine = new ReplyLine();
     /** The answer to the {@code PTTL} of the next key has come. */
@@ -111,11 +113,13 @@ final class KeyPump {
         long mostBytes = MOST_BYTES * pace.keys() / CopyPace.MOST_KEYS;
         long most = Math.max(1, Math.min(pace.keys(), (long) (mostBytes / usualBytes)));
         long room = most - dumped.size() - open;
-        if (over || question.isPresent() || room < Math.max(1, most / 4)) {
+        // One part for each node, which serves its clients in between. Smaller ones cost more in calls than in keys.
+        long part = Math.max(1, most / 2);
+        if (over || question.isPresent() || room < part) {
             return;
         }
-        RespWriter out = new RespWriter(PART * 128);
-        for (long i = Math.min(room, PART); i > 0; i--) {
+        RespWriter out = toSource.clear();
+        for (long i = part; i > 0; i--) {
             Optional<byte[]> key = next.get();
             if (key.isEmpty()) {
                 break;
@@ -152,7 +156,7 @@ final class KeyPump {
 
     private void dumped(Buffer chunk) {
         byte[] data = chunk.getBytes();
-        RespWriter out = new RespWriter(data.length + 64 * dumped.size());
+        RespWriter out = toTarget.clear();
         int at = 0;
         while (at < data.length && !over) {
             if (valueLeft > 0) {

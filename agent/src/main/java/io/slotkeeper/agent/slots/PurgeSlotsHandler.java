@@ -10,6 +10,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.KeyDeletion.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -17,8 +18,6 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,14 +30,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Deletes copies, some hundred at a time, so that the node serves its clients in between. A node that does not own a slot lets
+ * Deletes copies ({@link KeyDeletion}). A node that does not own a slot lets
  * its keys be deleted only while it imports it; Redis 8.4 lets them be seen only then. Connections that still bring copies are closed first.
  */
 public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlots> {
-    private static final Command UNLINK = Command.create("UNLINK");
-    /** Clients wait for a millisecond or two. */
-    private static final int KEYS_AT_ONCE = 400;
-
     /** How a node refuses to import a slot that it owns; it hides none of its keys. */
     private static final String OWN_SLOT = "already the owner";
 
@@ -63,9 +58,6 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         this.vertx = vertx;
         this.node = node;
     }
-
-    /** A slot and how many copies it holds. */
-    private record Holding(int slot, long keys) {}
 
     @Override
     public Future<Outcome> handle(SlotOrder.PurgeSlots order, Permit permit) {
@@ -154,57 +146,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     }
 
     private Future<Outcome> delete(SlotOrder.PurgeSlots order, List<Holding> slots, long until) {
-        if (System.nanoTime() - until > 0) {
-            return unfinished();
-        }
-        if (slots.isEmpty()) {
-            return look(order, until);
-        }
-        int some = 0;
-        List<Holding> left = new ArrayList<>();
-        for (long keys = 0; some < slots.size() && keys < KEYS_AT_ONCE; some++) {
-            Holding held = slots.get(some);
-            keys += held.keys();
-            if (held.keys() > KEYS_AT_ONCE) {
-                left.add(new Holding(held.slot(), held.keys() - KEYS_AT_ONCE));
-            }
-        }
-        left.addAll(slots.subList(some, slots.size()));
-        return node.ask(slots.subList(0, some).stream()
-                        .map(held -> SlotCommands.keys(held.slot(), KEYS_AT_ONCE))
-                        .toList())
-                .compose(this::unlink)
-                .compose(deleted -> delete(order, left, until));
-    }
-
-    /**
-     * Deletes the keys of each slot at once. A node that imports a slot refuses that when it misses one of them, and it takes a key for
-     * missing that has expired and is still there: then they are deleted one by one.
-     */
-    private Future<?> unlink(List<NodeReply> lists) {
-        List<List<Buffer>> slots = lists.stream()
-                .map(SlotCommands::names)
-                .filter(names -> !names.isEmpty())
-                .toList();
-        if (slots.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        return node.run(slots.stream().flatMap(PurgeSlotsHandler::unlinking).toList())
-                .compose(replies -> {
-                    List<Request> singly = IntStream.range(0, slots.size())
-                            .filter(i -> replies.get(2 * i + 1).isError())
-                            .boxed()
-                            .flatMap(i -> slots.get(i).stream())
-                            .flatMap(name -> unlinking(List.of(name)))
-                            .toList();
-                    return singly.isEmpty() ? Future.succeededFuture() : node.run(singly);
-                });
-    }
-
-    private static Stream<Request> unlinking(List<Buffer> names) {
-        Request unlink = Request.cmd(UNLINK);
-        names.forEach(unlink::arg);
-        return Stream.of(NodeRequests.of("ASKING"), unlink);
+        return KeyDeletion.run(node, slots, until).compose(inTime -> inTime ? look(order, until) : unfinished());
     }
 
     private static Future<Outcome> unfinished() {

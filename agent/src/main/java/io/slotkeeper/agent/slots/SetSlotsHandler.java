@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  */
 public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     private static final long LONGEST_WAIT_NANOS = 2_000_000_000L;
-    private static final long POLL_MILLIS = 5;
+    /** Nodes shake hands ten times a second, and each look has the node list all that it knows. */
+    private static final long POLL_MILLIS = 25;
     /** Enough for one round trip to cost nothing; other orders are heard in between. */
     private static final int BATCH = 200;
 

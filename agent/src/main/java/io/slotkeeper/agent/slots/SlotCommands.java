@@ -15,6 +15,7 @@ import java.util.List;
 
 /** {@code CLUSTER} commands about single slots. */
 public final class SlotCommands {
+    private static final Command CLUSTER = Command.create("CLUSTER");
     private static final Command EVAL = Command.create("EVAL");
     /** Replies with every key and its memory. */
     private static final String WEIGH =
@@ -69,9 +70,15 @@ public final class SlotCommands {
     }
 
     private static Request setSlot(int slot, String... words) {
-        return words.length == 1
-                ? NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), words[0])
-                : NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), words[0], words[1]);
+        Request request = about("SETSLOT", slot);
+        for (String word : words) {
+            request.arg(word);
+        }
+        return request;
+    }
+
+    private static Request about(String subcommand, int slot) {
+        return Request.cmd(CLUSTER).arg(subcommand).arg(slot);
     }
 
     /** What counts the keys of every slot, in ascending order of the slots. */
@@ -80,7 +87,7 @@ public final class SlotCommands {
     }
 
     static Request count(int slot) {
-        return NodeRequests.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot));
+        return about("COUNTKEYSINSLOT", slot);
     }
 
     /** {@code CLUSTER} subcommands that take a list of slots, with so many slots each that no command is very long. */
@@ -125,6 +132,6 @@ public final class SlotCommands {
 
     /** What lists some keys of a slot. */
     public static Request keys(int slot, int count) {
-        return NodeRequests.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(count));
+        return about("GETKEYSINSLOT", slot).arg(count);
     }
 }

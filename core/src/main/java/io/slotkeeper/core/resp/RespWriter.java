@@ -38,6 +38,12 @@ public final class RespWriter {
         return length == 0;
     }
 
+    /** Begins anew, in the same array. */
+    public RespWriter clear() {
+        length = 0;
+        return this;
+    }
+
     /** Appends a whole command. */
     public RespWriter command(String... words) {
         begin(words.length);
