@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Asks again and again until nothing is missing. */
 public final class Polls {
-    private static final long POLL_NANOS = 50_000_000;
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private Polls() {}
 
@@ -21,6 +21,11 @@ public final class Polls {
      * @throws BenchFailure with the last thing that was missing, when the time is over or the thread is interrupted
      */
     public static void until(Supplier<Optional<String>> missing, String what, Duration timeout) {
+        until(missing, what, timeout, POLL);
+    }
+
+    /** The same with another pause between two questions. */
+    public static void until(Supplier<Optional<String>> missing, String what, Duration timeout, Duration poll) {
         long deadline = System.nanoTime() + timeout.toNanos();
         for (Optional<String> now = missing.get(); now.isPresent(); now = missing.get()) {
             if (System.nanoTime() - deadline > 0) {
@@ -29,7 +34,7 @@ public final class Polls {
             if (Thread.currentThread().isInterrupted()) {
                 throw new BenchFailure(what + ": interrupted while " + now.get() + ".");
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            LockSupport.parkNanos(poll.toNanos());
         }
     }
 

@@ -16,6 +16,8 @@ final class SlotkeeperGrowth implements GrowingCluster {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration JOIN = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(30);
+    /** As the command asks. Each question takes processor time from the clients that are measured. */
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final ProcessesContender cluster;
     private String operation = "";
@@ -60,7 +62,7 @@ final class SlotkeeperGrowth implements GrowingCluster {
 
     @Override
     public void grow() {
-        Polls.until(this::missing, cluster.name(), TIMEOUT);
+        Polls.until(this::missing, cluster.name(), TIMEOUT, POLL);
     }
 
     private Optional<String> missing() {
