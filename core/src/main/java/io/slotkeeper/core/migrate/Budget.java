@@ -1,6 +1,7 @@
 package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
@@ -25,6 +26,9 @@ final class Budget {
     /** A throttled operation saves up for so long, so that it does not send an order for every key. */
     private static final long SAVING_MILLIS = 40;
 
+    /** A cleanup that takes longer waits for something else than a processor. */
+    static final long CLEANUP_MILLIS = 1000;
+
     private final MigrationPort port;
     private final MigrationOptions options;
     /** By the number of the window. */
@@ -32,6 +36,10 @@ final class Budget {
     /** Which window a target is taking over. */
     private final Map<NodeId, Integer> taking = new HashMap<>();
 
+    /** Which window is prepared at a target while others have the way. */
+    private final Map<NodeId, Integer> queued = new HashMap<>();
+    /** The last one of each target. */
+    private final Map<NodeId, Cleanup> cleanups = new HashMap<>();
     /** Targets without a replica that keeps up: all windows together wait for one, not each anew. */
     private final Map<String, Long> aloneSince = new HashMap<>();
 
@@ -42,6 +50,8 @@ final class Budget {
     private long wakeUpNanos;
 
     private record Way(NodeId source, NodeId target) {}
+
+    private record Cleanup(int window, long sinceNanos) {}
 
     Budget(MigrationPort port, MigrationOptions options) {
         this.port = port;
@@ -85,6 +95,7 @@ final class Budget {
                                 || other.source.equals(target));
         if (free) {
             ways.put(window, way);
+            queued.values().remove(window);
         }
         return free;
     }
@@ -97,7 +108,34 @@ final class Budget {
     /** The window needs its way no more. */
     void leave(int window) {
         ways.remove(window);
+        queued.values().remove(window);
         endTaking(window);
+        cleanups.values().removeIf(cleanup -> cleanup.window() == window);
+    }
+
+    /** Whether one window may be prepared or cleaned up while another is copied. On one host that may leave clients no processor. */
+    boolean mayOverlap(Shard from, Shard to) {
+        return isAtFullSpeed() || !from.primary().host().equals(to.primary().host());
+    }
+
+    /** Whether a window may be prepared before it has its way: one for each target. */
+    boolean queue(int window, NodeId target) {
+        return queued.computeIfAbsent(target, free -> window) == window;
+    }
+
+    /** A window is switched, and its source deletes the copies until {@link #leave}. */
+    void beginCleanup(int window, NodeId target) {
+        cleanups.put(target, new Cleanup(window, port.now().nanos()));
+    }
+
+    /** Whether the next copy to a target waits for that. */
+    boolean awaitsCleanup(NodeId target) {
+        Cleanup cleanup = cleanups.get(target);
+        return cleanup != null && port.now().millisSince(cleanup.sinceNanos()) < CLEANUP_MILLIS;
+    }
+
+    private boolean isAtFullSpeed() {
+        return settings.keysPerSecond() == MoveSettings.FULL_SPEED;
     }
 
     /** Whether a target may take the slots of a window now, until {@link #endTaking}: its writes wait for one at a time. */
@@ -127,9 +165,7 @@ final class Budget {
     }
 
     private long maxBlockMillis() {
-        return settings.keysPerSecond() == MoveSettings.FULL_SPEED
-                ? MoveLimits.LONGEST_BLOCK_MILLIS
-                : options.maxBlockMillis();
+        return isAtFullSpeed() ? MoveLimits.LONGEST_BLOCK_MILLIS : options.maxBlockMillis();
     }
 
     private OptionalLong keys() {

@@ -133,12 +133,12 @@ final class CopyRun extends WindowRun {
             case STOPPING -> send(from, to, CopyStep.STOP, limits(ORDER_MILLIS), result -> step = CLEARING);
             case CLEARING -> purge(to, window().move().slots(), source, MARKING);
             case MARKING -> {
-                if (!isGivingAway(to)) {
+                if (!isGivingAway(to) && mayMove && isDueToMark(from, to)) {
                     mark(to, SlotMark.Kind.IMPORTING, source, result -> step = result.done() ? BEGINNING : step);
                 }
             }
             case BEGINNING -> {
-                if (mayMove && budget.enter(window().number(), source, target)) {
+                if (mayMove && !budget.awaitsCleanup(target) && budget.enter(window().number(), source, target)) {
                     slice(from, to, CopyStep.BEGIN);
                 }
             }
@@ -149,6 +149,12 @@ final class CopyRun extends WindowRun {
             }
             default -> finish(from, to);
         }
+    }
+
+    /** As late as does not hold the move up: a node names each marked slot whenever it is asked for its view, or saves it. */
+    private boolean isDueToMark(Shard from, Shard to) {
+        return budget.enter(window().number(), source, target)
+                || (budget.mayOverlap(from, to) && budget.queue(window().number(), target));
     }
 
     private void slice(Shard from, Shard to, CopyStep what) {

@@ -148,6 +148,9 @@ final class CutoverRun extends WindowRun {
                 if (result.done()) {
                     step = TELLING;
                     budget.leave(window().number());
+                    if (!budget.mayOverlap(from, to)) {
+                        budget.beginCleanup(window().number(), target);
+                    }
                 }
             });
         }

@@ -60,6 +60,11 @@ class CarefulMoveTest {
         go(400);
         assertThat(operation().journal().progress().slotsDone()).isZero();
         assertThat(port.hasWindow(MoveWindow.State.COPYING)).isTrue();
+        assertThat(port.trace).as("nobody's writes have waited").noneMatch(line -> line.contains("FINISH"));
+        // The control loop attends to an answer at once; here that is a step of its own.
+        for (int i = 0; i < 10 && migrator.trouble().isEmpty(); i++) {
+            go(1);
+        }
         assertThat(migrator.isHandingOver("s1")).as("nobody's writes wait").isFalse();
         assertThat(migrator.trouble().orElse("")).contains("no replica of shard s2 keeps up");
 

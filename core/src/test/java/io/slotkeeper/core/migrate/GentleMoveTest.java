@@ -1,0 +1,104 @@
+package io.slotkeeper.core.migrate;
+
+import static io.slotkeeper.core.fixture.Samples.AT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.record.NodeRegistered;
+import io.slotkeeper.core.record.OperationTuned;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+
+/** What a move does one after the other, for the sake of the nodes' clients. */
+class GentleMoveTest extends MovedSlots {
+    private static final String CLEANUP = "a1 PurgeSlots";
+
+    @Property(tries = 50)
+    void onOneHostOnlyTheWindowWhoseTurnItIsIsMarked(@ForAll long seed) {
+        shareAHost();
+        assertThat(mostWindowsMarked(seed)).isEqualTo(1);
+    }
+
+    @Test
+    void elsewhereTheNextOneIsMarkedToo() {
+        IntStream most = IntStream.range(0, 50).map(seed -> {
+            beginAnew();
+            return mostWindowsMarked(seed);
+        });
+        assertThat(most.max()).hasValue(2);
+    }
+
+    /** With one slot in each, and all of them open at once. */
+    private int mostWindowsMarked(long seed) {
+        migrator = new Migrator(port, new MigrationOptions(1, 10, 4, 16, 20, false));
+        Random random = new Random(seed);
+        int most = 0;
+        for (int i = 0; i < 5000 && operation().isLive(); i++) {
+            migrator.attend();
+            port.step(random, 0);
+            most = Math.max(most, port.node(4).importing.size());
+        }
+        checkMoved();
+        return most;
+    }
+
+    @Test
+    void onOneHostTheNextCopyBeginsWhenTheLastOneIsDeleted() {
+        shareAHost();
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(4);
+
+        carryOut(ordered(CLEANUP).get(0));
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(8);
+    }
+
+    @Test
+    void aCleanupThatStandsStillIsNotWaitedFor() {
+        shareAHost();
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(4);
+
+        port.nanos += Budget.CLEANUP_MILLIS * 1_000_000;
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(8);
+    }
+
+    @Test
+    void norIsOneOnAnotherHost() {
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(10);
+    }
+
+    @Test
+    void norAnyAtFullSpeed() {
+        shareAHost();
+        port.apply(new OperationTuned(1, MoveSettings.FULL_SPEED, AT));
+        assertThat(slotsMovedWithoutCleanup()).isEqualTo(10);
+    }
+
+    private void shareAHost() {
+        Node target = Samples.node(4);
+        Node moved = new Node(target.id(), Samples.node(1).host(), 6380, 16380, target.zone(), target.agent());
+        port.apply(new NodeRegistered(moved, AT));
+    }
+
+    /** No time passes, and everything happens but that the source deletes its copies. */
+    private int slotsMovedWithoutCleanup() {
+        for (int i = 0; i < 500; i++) {
+            migrator.attend();
+            Optional<FakePort.Pending> next = port.pending.stream()
+                    .filter(each -> !each.what().startsWith(CLEANUP))
+                    .findFirst();
+            next.ifPresent(this::carryOut);
+        }
+        return port.owned(Samples.node(4)).minus(Samples.s2().slots()).size();
+    }
+
+    private void carryOut(FakePort.Pending next) {
+        port.pending.remove(next);
+        next.happen().take().run();
+    }
+}
