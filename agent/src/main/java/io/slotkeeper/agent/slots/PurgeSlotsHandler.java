@@ -162,7 +162,10 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                         .intersect(order.slots()))
                 .compose(open -> {
                     List<Request> requests = new ArrayList<>();
-                    open.stream().forEach(slot -> requests.add(SlotCommands.close(slot)));
+                    // All of them: a replica of Valkey has marks too, and may keep some that its primary has lost.
+                    if (!open.isEmpty()) {
+                        order.slots().stream().forEach(slot -> requests.add(SlotCommands.close(slot)));
+                    }
                     requests.add(NodeRequests.INFO_REPLICATION);
                     return node.ask(requests);
                 })
