@@ -8,8 +8,10 @@ class ShapesIT {
     @ParameterizedTest(name = "{0} shards with {1} replicas")
     @CsvSource({"1, 0", "5, 1"})
     void formServeAndAreCleanForRedisCli(int shards, int replicas) {
-        try (SystemCluster cluster =
-                SystemCluster.start(SystemOptions.of("shape-" + shards + "x" + replicas, shards, replicas))) {
+        // Ten agents share one JVM, which is still cold: on a busy machine their first renewals take seconds.
+        SystemOptions options = SystemOptions.of("shape-" + shards + "x" + replicas, shards, replicas)
+                .withCoordinatorFlags("--lease=10s");
+        try (SystemCluster cluster = SystemCluster.start(options)) {
             ClusterChecks.assertServes(cluster, shards, replicas);
         }
     }

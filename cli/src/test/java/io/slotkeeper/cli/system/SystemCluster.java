@@ -3,6 +3,7 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.cli.CommandRun;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.client.FollowedSlots;
@@ -234,6 +235,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         Await.asserted(START, () -> {
             startMissing();
             assertHealthy();
+            assertNoneFenced();
         });
     }
 
@@ -268,6 +270,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         // Not from their start: that would starve the cluster of another test.
         agents.takePrecedence();
         coordinators.takePrecedence();
+        Await.asserted(timeout, this::assertNoneFenced);
     }
 
     private void assertHealthy() {
@@ -296,6 +299,17 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
                     .as("link of " + node)
                     .isTrue();
         });
+    }
+
+    /** A lease that came late leaves a fence for a moment. The nodes are asked themselves, since reports are late then too. */
+    private void assertNoneFenced() {
+        for (String agent : agents.names()) {
+            try (RedisProbe probe = probe(agent)) {
+                assertThat(NodeSettings.isFence(probe.config(NodeSettings.MIN_REPLICAS)))
+                        .as("fence of " + agent)
+                        .isFalse();
+            }
+        }
     }
 
     /** Redis gossips on its own: a node that came back is seen by all only a moment later. */
