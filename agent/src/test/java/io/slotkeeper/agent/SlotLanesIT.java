@@ -1,6 +1,7 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -34,6 +35,31 @@ class SlotLanesIT {
             SlotMark closed = new SlotMark(SlotMark.Kind.STABLE, SLOTS, harness.id(1));
             assertThat(connectionsFor(harness, new SlotOrder.SetSlots(List.of(closed)), target))
                     .isGreaterThan(20);
+        }
+    }
+
+    /** A primary passes a mark on before it sets it, and gives up when its replica is late. */
+    @Test
+    void aMarkThatOnlyTheReplicaHasIsClosedByItsPrimary() {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+                RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            harness.redis.server(3).sigstop();
+            assertThatThrownBy(() -> target.command(
+                            "CLUSTER",
+                            "SETSLOT",
+                            "7",
+                            "IMPORTING",
+                            harness.id(0).hex(),
+                            "TIMEOUT",
+                            "1"))
+                    .hasMessageContaining("NOREPLICAS");
+            harness.redis.server(3).sigcont();
+            harness.awaitView(3, view -> view.looseEnds().open().contains(7));
+            assertThat((String) target.command("CLUSTER", "NODES")).doesNotContain("-<-");
+
+            harness.done(1, new SlotOrder.CloseSlots(SlotSet.parse("7")));
+
+            harness.awaitView(3, view -> view.looseEnds().open().isEmpty());
         }
     }
 

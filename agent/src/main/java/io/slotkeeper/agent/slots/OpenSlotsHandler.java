@@ -69,8 +69,17 @@ public final class OpenSlotsHandler {
     public Future<Outcome> close(SlotOrder.CloseSlots order, Permit permit) {
         return node.refresh().compose(read -> {
             List<Mark> open = open(order.slots());
-            return open.isEmpty() ? Future.succeededFuture(Outcome.DONE.read()) : close(open);
+            return open.isEmpty() ? closeOnReplicas(order.slots()) : close(open);
         });
+    }
+
+    /** Valkey passes the commands on, whatever marks it has itself. */
+    private Future<Outcome> closeOnReplicas(SlotSet slots) {
+        if (node.state().view().filter(NodeView::mayBeValkey).isEmpty()) {
+            return Future.succeededFuture(Outcome.DONE.read());
+        }
+        return marks.run(slots.stream().mapToObj(SlotCommands::close).toList())
+                .map(replies -> Outcome.ofReplies(replies).read());
     }
 
     private List<Mark> open(SlotSet slots) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
@@ -126,6 +127,9 @@ class MigrationIT {
                 cluster.restartCoordinator();
                 cluster.awaitCoordinator();
             } else if (victim == Victim.SOURCE_AGENT || victim == Victim.TARGET_AGENT) {
+                cluster.heal();
+            } else if (victim == Victim.TARGET && RedisBinary.find().isValkey()) {
+                // The move waits for it: see ValkeyIT.
                 cluster.heal();
             }
             awaitDone(cluster, id);

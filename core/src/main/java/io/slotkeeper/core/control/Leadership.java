@@ -45,6 +45,7 @@ import io.slotkeeper.core.repair.ForeignChanges;
 import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.repair.OrphanSlots;
 import io.slotkeeper.core.repair.Reconciler;
+import io.slotkeeper.core.repair.ReplicaMarks;
 import io.slotkeeper.core.repair.StaleSlotViews;
 import io.slotkeeper.core.repair.WatchedRepairs;
 import io.slotkeeper.core.request.CustodyRequest;
@@ -78,6 +79,7 @@ final class Leadership {
     private final WatchedRepairs watchedRepairs;
     private final LostShards lostShards;
     private final OrphanSlots orphanSlots;
+    private final ReplicaMarks replicaMarks;
     private final ForeignChanges foreignChanges;
     private final StaleSlotViews staleSlotViews;
     private final Migrations migrations;
@@ -112,6 +114,7 @@ final class Leadership {
         watchedRepairs = new WatchedRepairs(context);
         lostShards = new LostShards(context, leases);
         orphanSlots = new OrphanSlots(context);
+        replicaMarks = new ReplicaMarks(context);
         foreignChanges = new ForeignChanges(context);
         staleSlotViews = new StaleSlotViews(context, leases);
         migrations = new Migrations(context, leases);
@@ -179,6 +182,7 @@ final class Leadership {
         }
         if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();
+            replicaMarks.tick();
             foreignChanges.tick();
             staleSlotViews.tick();
             spares.tick();

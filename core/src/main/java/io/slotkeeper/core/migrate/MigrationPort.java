@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -33,6 +34,9 @@ public interface MigrationPort {
 
     /** A replica of the map that may come back as a primary with a config epoch above any that is known; empty when there is none. */
     Optional<Node> unboundedClaimant(Shard shard);
+
+    /** A former primary that could take slots by itself if these moved, see {@link FormerImporters}; empty when there is none. */
+    Optional<Node> formerImporter(SlotMove move);
 
     /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
     boolean isUnproven(Shard shard);

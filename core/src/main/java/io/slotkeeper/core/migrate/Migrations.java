@@ -10,6 +10,7 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.membership.NodesAwaited;
 import io.slotkeeper.core.operation.Operation;
@@ -132,6 +133,11 @@ public final class Migrations implements MigrationPort {
                                 || context.configEpochs().isShared(view, replica))
                 .map(NodeSight::node)
                 .findFirst();
+    }
+
+    @Override
+    public Optional<Node> formerImporter(SlotMove move) {
+        return FormerImporters.of(context, move);
     }
 
     @Override

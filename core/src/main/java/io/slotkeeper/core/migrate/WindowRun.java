@@ -105,11 +105,10 @@ abstract class WindowRun {
         if (isUnproven(from) || isUnproven(to)) {
             return true;
         }
-        Optional<Node> claimant = port.unboundedClaimant(from);
-        if (claimant.isPresent()) {
-            retrySoon(claimant.get().label()
-                    + " may claim the slots still, and could win them back: start it if it is down, or take it out with `slotkeeper remove-replica "
-                    + claimant.get().agent() + "`");
+        if (awaits(port.unboundedClaimant(from), "may claim the slots still, and could win them back")
+                || awaits(
+                        port.formerImporter(window.move()),
+                        "may have been importing slots, which Valkey would take by itself")) {
             return true;
         }
         Optional<Shard> contested =
@@ -117,6 +116,14 @@ abstract class WindowRun {
         contested.ifPresent(shard -> retrySoon("a node that is down, or was replaced, claims slots of shard "
                 + shard.id() + " with a config epoch that its primary has yet to pass"));
         return contested.isPresent();
+    }
+
+    /** Its removal would queue behind this operation. */
+    private boolean awaits(Optional<Node> former, String why) {
+        former.ifPresent(node -> retrySoon(node.label() + " " + why
+                + ": start it and its agent. If it never comes back, abort this operation and take it out with `slotkeeper remove-replica "
+                + node.agent() + "`"));
+        return former.isPresent();
     }
 
     /** Whether a shard's primary may lack what another of its nodes holds; if so it is waited for. */

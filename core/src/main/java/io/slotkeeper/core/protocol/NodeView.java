@@ -56,6 +56,9 @@ public record NodeView(
         NodeConfig config,
         Redundancy redundancy,
         Resumed resumed) {
+    /** What every release of Valkey tells as its version of Redis. */
+    public static final String VERSION_OF_VALKEY = "7.2.4";
+
     public NodeView {
         Objects.requireNonNull(id);
         Objects.requireNonNull(runId);
@@ -87,6 +90,11 @@ public record NodeView(
     /** A primary that was elected since it started, and that nobody has allowed yet to feed its replicas. */
     public boolean isElected() {
         return role == NodeRole.PRIMARY && syncHeld && config.syncDelaySeconds() == NodeConfig.DELAY_OF_ELECTED;
+    }
+
+    /** Reports do not tell Valkey from the one release of Redis whose version it names. */
+    public boolean mayBeValkey() {
+        return serverVersion.equals(VERSION_OF_VALKEY);
     }
 
     /** A primary that owns slots of a shard; any primary if the shard has none. */

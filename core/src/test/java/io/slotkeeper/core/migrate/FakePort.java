@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -125,6 +126,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     @Override
     public boolean isUnproven(Shard shard) {
         return unproven.contains(shard.id());
+    }
+
+    @Override
+    public Optional<Node> formerImporter(SlotMove move) {
+        return Optional.empty();
     }
 
     @Override

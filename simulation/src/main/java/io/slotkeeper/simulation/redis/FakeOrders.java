@@ -59,7 +59,7 @@ public final class FakeOrders {
             }
             case SETTLE_SLOTS -> done(() -> settle((SlotOrder.SettleSlots) order, node, time));
             case COUNT_KEYS -> Result.DONE;
-            case CLOSE_SLOTS -> close((SlotOrder.CloseSlots) order, node);
+            case CLOSE_SLOTS -> close((SlotOrder.CloseSlots) order, node, redis);
             case FORGET -> done(() -> forget((Order.Forget) order, node, redis));
             case RETIRE -> retire(node);
             case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS ->
@@ -212,16 +212,20 @@ public final class FakeOrders {
         return Result.DONE;
     }
 
-    private static Result close(SlotOrder.CloseSlots order, FakeNode node) {
+    private static Result close(SlotOrder.CloseSlots order, FakeNode node, FakeRedisCluster redis) {
         boolean stranded = node.openSlots.stream()
                 .filter(open -> order.slots().intersects(open.slots()))
                 .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING && node.strandedKeys > 0);
         if (stranded) {
             return Result.FAILED;
         }
-        node.openSlots = node.openSlots.stream()
-                .filter(open -> !order.slots().intersects(open.slots()))
-                .toList();
+        for (FakeNode told : redis.nodes()) {
+            if (told == node || (told.follows(node) && told.link.up)) {
+                told.openSlots = told.openSlots.stream()
+                        .filter(open -> !order.slots().intersects(open.slots()))
+                        .toList();
+            }
+        }
         return Result.DONE;
     }
 

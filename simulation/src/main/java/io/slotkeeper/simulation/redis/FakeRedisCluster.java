@@ -117,6 +117,7 @@ public final class FakeRedisCluster {
         tables.release(other);
         gossip.release(other);
         commands.release(other);
+        views.release(other);
     }
 
     /** From now on replicas receive what is written so much later. */

@@ -10,14 +10,21 @@ import java.util.function.BiPredicate;
 
 /** What nodes tell their agents. */
 final class NodeViews {
+    private static final String VERSION_OF_REDIS = "7.0.15";
+
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final List<FakeNode> all;
     private final ViewDigests digests = new ViewDigests();
     private boolean linksLookUp;
+    private String version = VERSION_OF_REDIS;
 
     NodeViews(BiPredicate<FakeNode, FakeNode> connected, List<FakeNode> all) {
         this.connected = connected;
         this.all = all;
+    }
+
+    void release(Release release) {
+        version = release == Release.VALKEY ? NodeView.VERSION_OF_VALKEY : VERSION_OF_REDIS;
     }
 
     /** A mistake: a replica that cannot log in is said to be linked. */
@@ -30,7 +37,7 @@ final class NodeViews {
         return new NodeView(
                 node.id,
                 node.runId,
-                "7.0.15",
+                version,
                 node.role,
                 node.listedPrimary(),
                 node.replicationId,

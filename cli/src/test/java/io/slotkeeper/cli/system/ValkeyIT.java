@@ -1,0 +1,92 @@
+package io.slotkeeper.cli.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.check.SlotData;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What only Valkey does with the marks of slots: it takes such slots by itself, and its replicas have marks too. */
+class ValkeyIT {
+    private static final int SLOT_OF_TARGET = 16_000;
+
+    static RedisBinary valkeyOrSkip() {
+        Optional<RedisBinary> valkey = RedisBinary.find(RedisBinary::isValkey);
+        assumeTrue(valkey.isPresent(), "no Valkey here; name one in " + RedisBinary.FURTHER);
+        return valkey.orElseThrow();
+    }
+
+    @Test
+    void aTargetThatComesBackBeforeItsAgentCostsNoKey() {
+        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("valkey", 2, 1)
+                        .withBinary(valkeyOrSkip())
+                        .withAgentsApart());
+                SlotData data = new SlotData(cluster.addresses())
+                        .fill("own", List.of(SLOT_OF_TARGET), 100, 1)
+                        .fill("moved", MigrationIT.slots(), 5, 1)) {
+            String former = cluster.primary("s2");
+            long id = MigrationIT.move(cluster, "s2", 50);
+            Await.until(SystemCluster.SOON, () -> "marks on its disk", () -> hasSavedMarks(cluster.server(former)));
+            cluster.server(former).kill9();
+            Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
+            cluster.agent(former).kill9();
+            assertThat(cluster.cli("operations", Long.toString(id), "--throttle", "0")
+                            .code())
+                    .isZero();
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(waitsOrHasEnded(cluster, id))
+                    .isTrue());
+            startSoThatItHearsTheSourceFirst(cluster, former);
+            Await.asserted(SystemCluster.SOON, () -> {
+                try (RedisProbe probe = cluster.probe(former)) {
+                    assertThat(probe.info("role")).isEqualTo("slave");
+                }
+            });
+            cluster.agent(former).start();
+            MigrationIT.awaitDone(cluster, id);
+
+            assertThat(data.differences()).isEmpty();
+            Await.asserted(SystemCluster.SOON, () -> MigrationIT.assertClosed(cluster));
+        }
+    }
+
+    private static boolean hasSavedMarks(RedisServer server) {
+        try {
+            return Files.readString(server.options().directory().resolve("nodes.conf"))
+                    .contains("-<-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean waitsOrHasEnded(SystemCluster cluster, long id) {
+        JsonNode operation = cluster.rest().get("/v1/operations/" + id);
+        return operation.path("state").asText().equals("done")
+                || operation.path("waitingFor").asText().contains("by itself");
+    }
+
+    /** In a pause, or the successor could be taken for hung. */
+    private static void startSoThatItHearsTheSourceFirst(SystemCluster cluster, String former) {
+        assertThat(cluster.cli("pause").code()).isZero();
+        RedisServer successor = cluster.server(cluster.primary("s2"));
+        successor.sigstop();
+        cluster.server(former).start().awaitAnswering(SystemCluster.SOON);
+        try (RedisProbe probe = cluster.probe(former)) {
+            Await.asserted(SystemCluster.SOON, () -> assertThat(
+                            Long.parseLong(probe.clusterInfo("cluster_stats_messages_received")))
+                    .as("answers of the source and of its replica")
+                    .isGreaterThanOrEqualTo(2));
+        }
+        successor.sigcont();
+        assertThat(cluster.cli("resume").code()).isZero();
+    }
+}

@@ -1,0 +1,151 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.Release;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Marks of slots that nodes of Valkey keep for too long. Slots 0-9 move from s1 to s2. */
+class ValkeyScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(3, 2);
+
+    @BeforeEach
+    void beValkey() {
+        cluster.redis().release(Release.VALKEY);
+    }
+
+    @ParameterizedTest(name = "{0}, a former primary of {1} that imported ''{2}'': {3}")
+    @CsvSource({
+        "VALKEY,    s2, 5,    RUNNING",
+        "VALKEY,    s2, '',   RUNNING",
+        "VALKEY,    s1, 9000, RUNNING",
+        "VALKEY,    s1, '',   DONE",
+        "VALKEY,    s3, 5,    RUNNING",
+        "VALKEY,    s3, 10,   DONE",
+        "REDIS_7_2, s2, 5,    DONE"
+    })
+    void aMoveWaitsForWhoeverCouldTakeSlotsByItself(
+            Release release, String shard, String imported, OperationState meanwhile) {
+        cluster.redis().release(release);
+        FakeAgent former = cluster.primaryOf(shard);
+        mark(former, imported);
+        crash(former);
+
+        Operation move = move();
+        assertThat(awaitEnd(cluster, move)).isEqualTo(meanwhile);
+
+        cluster.start(former, false);
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
+    void aReplicaThatIsDownIsNotWaitedFor() {
+        FakeAgent former = cluster.primaryOf("s2");
+        crash(former);
+        cluster.start(former, false);
+        cluster.run(5000);
+        crash(former);
+
+        assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
+    void aNodeOfWhichItsNewAgentKnowsNothingIsWaitedFor() {
+        FakeAgent former = cluster.primaryOf("s2");
+        crash(former);
+        former.stop();
+        former.restart();
+        cluster.changeLeader();
+        cluster.run(5000);
+
+        assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.RUNNING);
+    }
+
+    @Test
+    void slotsMoveOnceItIsTakenOut() {
+        FakeAgent former = cluster.primaryOf("s2");
+        crash(former);
+        Operation move = move();
+        cluster.run(3000);
+
+        accepted(cluster, new OperationRequest.Steer(move.id(), OperationRequest.Action.ABORT, 0));
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.ABORTED);
+        String name = cluster.nodeOf(former).agent();
+        assertThat(awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name))))
+                .isEqualTo(OperationState.DONE);
+
+        assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
+    void marksThatOnlyAReplicaHasAreClosedByItsPrimary() {
+        FakeAgent replica = cluster.replicasOf("s2").get(0);
+        mark(replica, "100-199");
+
+        assertThat(cluster.runUntil(() -> replica.node().openSlots().isEmpty(), 5000))
+                .isTrue();
+        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).hasSize(1);
+    }
+
+    @Test
+    void marksThatThePrimaryNeedsStay() {
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 12);
+        mark(cluster.replicasOf("s2").get(0), "7");
+        cluster.run(4000);
+
+        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+    }
+
+    @Test
+    void marksStayInAPause() {
+        cluster.request(new MaintenanceRequest.Pause("s2", 60_000, ""));
+        mark(cluster.replicasOf("s2").get(0), "7");
+        cluster.run(10_000);
+
+        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+    }
+
+    private Operation move() {
+        return accepted(cluster, request(OperationKind.MOVE, "s2"));
+    }
+
+    private void mark(FakeAgent agent, String imported) {
+        if (!imported.isEmpty()) {
+            SlotSet slots = SlotSet.parse(imported);
+            agent.node().openSlots = List.of(new OpenSlotGroup(
+                    OpenSlotGroup.Direction.IMPORTING,
+                    cluster.log()
+                            .state()
+                            .map()
+                            .ownerOf(slots.first())
+                            .orElseThrow()
+                            .primary()
+                            .id(),
+                    slots));
+        }
+    }
+
+    /** When it has told what it is. */
+    private void crash(FakeAgent agent) {
+        cluster.run(500);
+        cluster.crash(agent);
+        cluster.run(5000);
+    }
+}
