@@ -12,10 +12,16 @@ final class CopiedAddress {
 
     private record Pair(NodeId primary, int listed, long copied) {}
 
-    /** The primary that the node follows; none when it looks for it in vain. See {@link ClusterNodesReply#followed}. */
-    Optional<NodeId> followed(ClusterNodesReply nodes, InfoReply replication) {
+    /**
+     * The primary that the node follows; none when it looks for it in vain. See {@link ClusterNodesReply#followed}.
+     *
+     * <p>A primary whose address another server has got is listed without one. Redis that is told to follow it anew stops calling that server.
+     * Valkey takes no notice, and could never be promoted if it passed for astray.
+     */
+    Optional<NodeId> followed(ClusterNodesReply nodes, InfoReply replication, boolean valkey) {
         Optional<NodeId> followed = nodes.followed(replication);
         Optional<Pair> now = followed.flatMap(nodes::node)
+                .filter(line -> line.known() || !valkey)
                 .map(line -> new Pair(line.id(), line.port(), replication.number("master_port", 0)));
         if (replication.linkUp()) {
             linked = now;

@@ -188,7 +188,7 @@ public final class NodeProbe {
         if (replies.size() >= Depth.FULL.requests) {
             ClusterNodesReply all = ClusterNodesReply.parse(replies.get(3).text());
             nodes = Optional.of(all);
-            followed = copiedAddress.followed(all, replication);
+            followed = copiedAddress.followed(all, replication, server.isValkey());
             digest = all.digest();
             nodesReadAt = clusterMark();
             readConfig(replies.subList(4, 7));

@@ -37,6 +37,7 @@ class CopiedAddressTest {
         return address.followed(
                 nodes,
                 InfoReply.parse("role:slave\nmaster_host:127.0.0.1\nmaster_port:" + copied + "\nmaster_link_status:"
-                        + link + "\n"));
+                        + link + "\n"),
+                false);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
 import java.io.IOException;
@@ -14,7 +15,18 @@ import org.junit.jupiter.api.Test;
 class LostIdentityIT {
     @Test
     void itsReplicaTakesOver() throws IOException {
-        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("identity", 1, 1))) {
+        assertTakesOver(RedisBinary.find());
+    }
+
+    /** Its replica cannot be told to follow the same primary anew. */
+    @Test
+    void alsoOnValkey() throws IOException {
+        assertTakesOver(ValkeyIT.valkeyOrSkip());
+    }
+
+    private static void assertTakesOver(RedisBinary binary) throws IOException {
+        try (SystemCluster cluster =
+                SystemCluster.start(SystemOptions.of("identity", 1, 1).withBinary(binary))) {
             History history = write(cluster);
             String primary = cluster.primary("s1");
             String replica = cluster.replicas("s1").get(0);
@@ -28,6 +40,12 @@ class LostIdentityIT {
             cluster.awaitCoordinator();
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
             assertThat(cluster.primary("s1")).isEqualTo(replica);
+            // Valkey takes a node without an address for failed, and a primary that was in a minority waits for half a
+            // second.
+            try (var probe = cluster.probe(replica)) {
+                Await.asserted(SystemCluster.SOON, () -> assertThat(probe.clusterInfo("cluster_state"))
+                        .isEqualTo("ok"));
+            }
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,7 +117,10 @@ class SecuredIT implements PrintLogs.Source {
         atEachNode(next, probe -> {
             probe.command("ACL", "SETUSER", "default", "<" + old);
             // Only agents come over the socket: they have to log in again.
-            assertThat(probe.command("CLIENT", "KILL", "ADDR", probe.config("unixsocket") + ":0"))
+            Matcher overSocket =
+                    Pattern.compile(" addr=(\\S+) .* flags=U").matcher((String) probe.command("CLIENT", "LIST"));
+            assertThat(overSocket.find()).isTrue();
+            assertThat(probe.command("CLIENT", "KILL", "ADDR", overSocket.group(1)))
                     .isNotEqualTo(0L);
         });
     }
