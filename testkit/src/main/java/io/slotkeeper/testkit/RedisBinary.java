@@ -60,13 +60,18 @@ public record RedisBinary(Path path, String version, Origin origin) {
         };
     }
 
-    /** The first of a kind: that of {@link #find()}, or one of {@link #FURTHER}. */
+    /** The first of a kind among {@link #all()}. */
     public static Optional<RedisBinary> find(Predicate<RedisBinary> kind) {
+        return all().filter(kind).findFirst();
+    }
+
+    /** That of {@link #find()}, then those of {@link #FURTHER}. */
+    public static Stream<RedisBinary> all() {
         Stream<RedisBinary> further = Stream.of(
                         Objects.requireNonNullElse(System.getenv(FURTHER), "").split(File.pathSeparator, -1))
                 .filter(path -> !path.isBlank())
                 .map(path -> at(Path.of(path)));
-        return Stream.concat(Stream.of(find()), further).filter(kind).findFirst();
+        return Stream.concat(Stream.of(find()), further);
     }
 
     /**

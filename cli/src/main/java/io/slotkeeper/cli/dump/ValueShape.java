@@ -32,6 +32,8 @@ enum ValueShape {
     STREAM_2(in -> stream(in, 2)),
     STREAM_3(in -> stream(in, 3)),
     STREAM_4(in -> stream(in, 4)),
+    STREAM_5(in -> stream(in, 5)),
+    ARRAY(ValueShape::array),
     /** Hash whose fields may expire, with the first time in front. */
     EXPIRING_PAIRS(in -> {
         in.skip(Long.BYTES);
@@ -103,6 +105,9 @@ enum ValueShape {
                 consumer.skip(version >= 3 ? 2 * Long.BYTES : Long.BYTES);
                 times(consumer, pending -> pending.skip(STREAM_ID));
             });
+            if (version >= 5) {
+                times(group, released -> released.skip(STREAM_ID));
+            }
         });
         if (version >= 4) {
             lengths(in, 2);
@@ -114,6 +119,23 @@ enum ValueShape {
                 });
             });
             lengths(in, 2);
+        }
+    }
+
+    /** Where the next element is to be inserted, if any was; then each with its index and its kind. */
+    private static void array(DumpInput in) throws IOException {
+        long elements = in.length();
+        if (in.length() != 0) {
+            in.length();
+        }
+        for (long left = elements; left > 0; left--) {
+            in.length();
+            long kind = in.length();
+            switch ((int) kind) {
+                case 0, 3 -> in.skipText();
+                case 1, 2 -> in.skip(Long.BYTES);
+                default -> throw in.damaged("an array's element of kind " + kind);
+            }
         }
     }
 

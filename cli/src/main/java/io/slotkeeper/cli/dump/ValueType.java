@@ -34,7 +34,9 @@ enum ValueType {
     HASH_WITH_TIMES(22, Dialect.VALKEY, ValueShape.PAIRS_WITH_TIMES),
     HASH_METADATA(24, 12, ValueShape.EXPIRING_PAIRS),
     HASH_LISTPACK_EX(25, 12, ValueShape.EXPIRING_TEXT),
-    STREAM_4(26, 13, ValueShape.STREAM_4);
+    STREAM_4(26, 13, ValueShape.STREAM_4),
+    STREAM_5(27, 14, ValueShape.STREAM_5),
+    ARRAY(28, 14, ValueShape.ARRAY);
 
     /** Where the two servers part: since this version dumps are Valkey's, and its numbers mean other things. */
     private static final class Dialect {

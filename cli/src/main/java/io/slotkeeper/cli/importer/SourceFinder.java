@@ -23,7 +23,7 @@ record SourceFinder(ImportOptions options) {
     List<SourceNode> find() throws IOException {
         ShardNode named = node(options.address().host(), options.address().port());
         try (NodeLink link = NodeLink.open(named, options.access())) {
-            return switch (link.require("INFO", "server").info("redis_mode")) {
+            return switch (mode(link.require("INFO", "server"))) {
                 case "sentinel" -> List.of(single(group(link)));
                 case "cluster" -> cluster(link);
                 default -> List.of(single(named));
@@ -36,12 +36,18 @@ record SourceFinder(ImportOptions options) {
         }
     }
 
+    /** Valkey has a name of its own for it. */
+    private static String mode(Answer server) {
+        String mode = server.info("server_mode");
+        return mode.isEmpty() ? server.info("redis_mode") : mode;
+    }
+
     /** Sentinels mostly have no password where their servers have one, and refuse any. */
     private ShardNode byOpenSentinel(ShardNode named, IOException refusal) throws IOException {
         NodeAccess open = new NodeAccess(
                 RedisAccess.none(), options.access().tls(), options.access().namesCompared());
         try (NodeLink link = NodeLink.open(named, open)) {
-            if (link.ask("INFO", "server").info("redis_mode").equals("sentinel")) {
+            if (mode(link.ask("INFO", "server")).equals("sentinel")) {
                 return group(link);
             }
         } catch (IOException e) {
@@ -61,13 +67,18 @@ record SourceFinder(ImportOptions options) {
                 throw new IOException(address + " is a replica: name its primary, " + replication.info("master_host")
                         + ":" + replication.info("master_port"));
             }
-            for (String line : link.require("INFO", "keyspace").text().lines().toList()) {
-                if (line.matches("db[0-9]+:.*")) {
-                    options.databases().takes(Integer.parseInt(line.replaceAll("db([0-9]+):.*", "$1")));
-                }
-            }
+            checkDatabases(link);
         }
         return new SourceNode(address, SlotSet.all(), false);
+    }
+
+    /** Complains of keys in a database that nobody has thought of. Valkey 9 has several in a cluster too. */
+    private void checkDatabases(NodeLink link) throws IOException {
+        for (String line : link.require("INFO", "keyspace").text().lines().toList()) {
+            if (line.matches("db[0-9]+:.*")) {
+                options.databases().takes(Integer.parseInt(line.replaceAll("db([0-9]+):.*", "$1")));
+            }
+        }
     }
 
     private ShardNode group(NodeLink sentinel) throws IOException {
@@ -100,6 +111,11 @@ record SourceFinder(ImportOptions options) {
             SlotSet slots = SlotSet.of(new SlotRange(
                     (int) parts.get(0).integer(), (int) parts.get(1).integer()));
             owners.merge(owner, slots, SlotSet::union);
+        }
+        for (ShardNode owner : owners.keySet()) {
+            try (NodeLink primary = NodeLink.open(owner, options.access())) {
+                checkDatabases(primary);
+            }
         }
         return owners.entrySet().stream()
                 .map(owner -> new SourceNode(owner.getKey(), owner.getValue(), true))

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.RestoreParams;
 import redis.clients.jedis.params.XReadGroupParams;
 
@@ -30,8 +31,18 @@ class DumpReaderIT {
     private static final int FEW = 3;
     private static final int MANY = 2000;
 
+    /** What only some servers have. */
+    private static final List<String> NEWER = List.of(
+            "HEXPIRE hash3 1000 FIELDS 1 first",
+            "HEXPIRE hash2000 1000 FIELDS 1 first",
+            "XNACK stream3 group FAIL IDS 1 2-1",
+            "ARSET array 300 12 3.5 short longer-than-a-word",
+            "ARSET array 70000 far",
+            "ARINSERT inserted 1 2");
+
     static Stream<RedisBinary> servers() {
-        return Stream.of(RedisBinary.find(), RedisBinary.embedded()).distinct();
+        return Stream.concat(RedisBinary.all(), Stream.of(RedisBinary.embedded()))
+                .distinct();
     }
 
     @ParameterizedTest
@@ -46,6 +57,7 @@ class DumpReaderIT {
                         options -> debugIsLocked ? options.withLine("enable-debug-command yes") : options);
                 Jedis redis = new Jedis(cluster.addresses().get(0))) {
             fill(redis);
+            NEWER.forEach(command -> runIfKnown(redis, command));
             Map<String, String> before = digests(redis);
             redis.save();
             List<DumpedKey> keys = read(cluster.servers().get(0));
@@ -58,7 +70,7 @@ class DumpReaderIT {
                                 RestoreParams.restoreParams().absTtl()))
                         .isEqualTo("OK");
             }
-            assertThat(digests(redis)).isEqualTo(before).hasSize(18);
+            assertThat(digests(redis)).isEqualTo(before).hasSizeGreaterThanOrEqualTo(18);
             assertThat(redis.pttl("expires")).isBetween(1L, 1_000_000L);
             assertThat(redis.pttl("-12")).isEqualTo(-1);
         }
@@ -85,9 +97,19 @@ class DumpReaderIT {
                 redis.zadd("scores" + size, i == 0 ? Double.NEGATIVE_INFINITY : i / 3.0, texts[i]);
                 redis.hset("hash" + size, texts[i], Integer.toString(i));
             }
+            redis.hset("hash" + size, "first", "");
             stream(redis, "stream" + size, size);
         }
         redis.rpush("long element", "z".repeat(100_000), "1");
+    }
+
+    private static void runIfKnown(Jedis redis, String command) {
+        String[] words = command.split(" ", 2);
+        try {
+            redis.sendCommand(() -> words[0].getBytes(StandardCharsets.US_ASCII), words[1].split(" ", -1));
+        } catch (JedisDataException e) {
+            assertThat(e).hasMessageContaining("unknown command");
+        }
     }
 
     private static void stream(Jedis redis, String key, int entries) {

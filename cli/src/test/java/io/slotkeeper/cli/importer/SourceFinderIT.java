@@ -1,0 +1,65 @@
+package io.slotkeeper.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.cli.HalfMoved;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** One node's address stands for its whole cluster, whichever server it is. */
+class SourceFinderIT {
+    private static final Duration NODE_TIMEOUT = Duration.ofMillis(500);
+
+    @TempDir
+    Path spool;
+
+    @ParameterizedTest
+    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    void allPrimariesAreFound(RedisBinary binary) throws IOException {
+        try (NativeCluster cluster = NativeCluster.start(binary, 2, 0, NODE_TIMEOUT, options -> options)) {
+            List<SourceNode> found = find(cluster);
+
+            assertThat(found).hasSize(2).allMatch(SourceNode::clustered);
+            assertThat(found.get(0).slots().union(found.get(1).slots())).isEqualTo(SlotSet.all());
+        }
+    }
+
+    @Test
+    void keysInAnotherDatabaseOfAClusterAreNotLeftBehindUnasked() {
+        Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
+        assumeTrue(valkey.isPresent(), "no Valkey 9 here; name one in " + RedisBinary.FURTHER);
+        try (NativeCluster cluster = NativeCluster.start(
+                        valkey.orElseThrow(), 1, 0, NODE_TIMEOUT, options -> options.withLine("cluster-databases 4"));
+                RedisProbe node = new RedisProbe(cluster.addresses().get(0))) {
+            node.command("SELECT", "3");
+            node.command("SET", "key", "value");
+
+            assertThatThrownBy(() -> find(cluster)).hasMessageContaining("database 3");
+        }
+    }
+
+    private List<SourceNode> find(NativeCluster cluster) throws IOException {
+        return new SourceFinder(new ImportOptions(
+                        SourceAddress.parse(cluster.addresses().get(0).toString()),
+                        HalfMoved.ACCESS,
+                        Databases.parse(List.of()),
+                        Optional.empty(),
+                        new ImportOptions.Managed(false, false),
+                        spool,
+                        news -> {}))
+                .find();
+    }
+}
