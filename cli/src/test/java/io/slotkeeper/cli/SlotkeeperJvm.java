@@ -56,7 +56,7 @@ public final class SlotkeeperJvm {
     private static final List<String> FEW_PARTITIONS =
             System.getProperty(RELEASED, "").isEmpty() ? List.of("-Dhazelcast.partition.count=7") : List.of();
 
-    private static final long REHEARSAL_SECONDS = 120;
+    private static final long REHEARSAL_SECONDS = 300;
 
     private SlotkeeperJvm() {}
 

@@ -151,7 +151,10 @@ public final class SlotStream implements AutoCloseable {
             progress.connected();
             current = connection;
             link.open(coordinator, progress.version(), connection);
-            listener.connected(coordinator);
+            // The first frame may be on its way to the listener already.
+            synchronized (progress) {
+                listener.connected(coordinator);
+            }
             FrameRehearsal.play();
             return connection.awaitEnd();
         } catch (RefusedException e) {

@@ -13,6 +13,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -124,18 +125,35 @@ class ApplicationsIT {
     void noThreadStaysWithAPrimaryThatWasReplacedInSilence(SystemCluster cluster) {
         String primary = cluster.primary("s1");
         try (Applications applications = Applications.crowded(cluster)) {
-            applications.judge("a silent primary", LONGEST_GAP.multipliedBy(4), () -> {
-                cluster.agent(primary).freeze();
-                cluster.server(primary).sigstop();
-                try {
-                    Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
-                            .equals(primary));
-                    applications.awaitAnswers();
-                } finally {
-                    cluster.server(primary).kill9();
-                    cluster.agent(primary).thaw();
-                }
-            });
+            applications.judge(
+                    "a silent primary", LONGEST_GAP.multipliedBy(4), () -> silence(cluster, primary, applications));
+        }
+    }
+
+    /** As when the host had a coordinator too. How long it takes is up to the start of that. */
+    @Test
+    void noThreadStaysWithAPrimaryThatFellSilentWhileNoMapWasPushed(SystemCluster cluster) {
+        String primary = cluster.primary("s1");
+        try (Applications applications = Applications.crowded(cluster)) {
+            cluster.coordinator().kill9();
+            applications.awaitAnswers();
+            silence(cluster, primary, applications);
+        }
+    }
+
+    /** Until it is replaced, and every thread has an answer. */
+    private static void silence(SystemCluster cluster, String primary, Applications applications) {
+        cluster.agent(primary).freeze();
+        cluster.server(primary).sigstop();
+        try {
+            cluster.coordinators().startMissing();
+            cluster.awaitCoordinator();
+            Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
+                    .equals(primary));
+            applications.awaitAnswers();
+        } finally {
+            cluster.server(primary).kill9();
+            cluster.agent(primary).thaw();
         }
     }
 
@@ -179,7 +197,14 @@ class ApplicationsIT {
                         .as("reads of %s at the replica", client)
                         .isEqualTo(10);
             });
+            cluster.server(replica).sigstop();
+            // Lettuce hands a reset of the connection to the first one, and keeps the others for the next connection.
+            Future<String> first = readers.beginWithLettuce(key);
+            Future<String> second = readers.beginWithLettuce(key);
             cluster.server(replica).kill9();
+            assertThat(List.of(first, second)).allSatisfy(read -> assertThat(read)
+                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .isEqualTo("1"));
             readers.reads().forEach((client, read) -> assertThat(read.apply(key))
                     .as("%s without the replica", client)
                     .isEqualTo("1"));

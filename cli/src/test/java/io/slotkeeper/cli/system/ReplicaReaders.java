@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.ClusterCommandObjects;
@@ -28,6 +29,7 @@ final class ReplicaReaders implements AutoCloseable {
     private final SlotMapSubscription slots;
     private final RedisClusterClient jedis;
     private final FollowingClusterClient lettuce;
+    private final StatefulRedisClusterConnection<String, String> connection;
     private final Vertx vertx = Vertx.vertx();
     private final Map<String, UnaryOperator<String>> reads = new LinkedHashMap<>();
 
@@ -47,7 +49,7 @@ final class ReplicaReaders implements AutoCloseable {
         reads.put("Jedis", key -> jedis.executeCommandToReplica(commands.get(key)));
 
         lettuce = FollowingClusterClient.create(slots, List.of(RedisURI.create(node)), RetryPolicy.DEFAULT);
-        StatefulRedisClusterConnection<String, String> connection = lettuce.connect();
+        connection = lettuce.connect();
         connection.setReadFrom(lettuce.readFromZone(zone));
         reads.put("Lettuce", key -> connection.sync().get(key));
 
@@ -64,6 +66,11 @@ final class ReplicaReaders implements AutoCloseable {
     /** By the name of the library: reads a key. */
     Map<String, UnaryOperator<String>> reads() {
         return reads;
+    }
+
+    /** Has chosen its node when this returns. */
+    Future<String> beginWithLettuce(String key) {
+        return connection.async().get(key);
     }
 
     @Override

@@ -34,7 +34,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
     private final Duration patience;
     private final String zone;
     private final JedisAdapter adapter;
-    /** For the nodes of the pushed map; Jedis has its own for those that it finds. */
+    /** For all commands with a key, also while nothing is pushed: the next map must be able to free their threads. */
     private final Map<HostAndPort, NodePool> pools = new ConcurrentHashMap<>();
 
     private final Consumer<SlotMap> following = this::follow;
@@ -94,7 +94,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     @Override
     public Connection getConnection(HostAndPort node) {
-        return node != null && isPushed() ? poolOf(node).getResource() : super.getConnection(node);
+        return node != null ? poolOf(node).getResource() : super.getConnection(node);
     }
 
     // ---- One slot ----
@@ -112,10 +112,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
             JedisConnectionException failure = null;
             if (shard.isEmpty() || !shard.get().failingOver()) {
                 try {
-                    Optional<Node> primary = shard.flatMap(Shard::primary);
-                    return primary.isPresent()
-                            ? getConnection(addressOf(primary.get()))
-                            : super.getConnectionFromSlot(slot);
+                    HostAndPort primary = shard.flatMap(Shard::primary)
+                            .map(FollowingProvider::addressOf)
+                            .orElseGet(() -> super.getNode(slot));
+                    return primary == null ? super.getConnectionFromSlot(slot) : getConnection(primary);
                 } catch (JedisConnectionException e) {
                     failure = e;
                     renewSlotCache();

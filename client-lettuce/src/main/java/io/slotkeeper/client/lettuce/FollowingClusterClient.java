@@ -3,6 +3,7 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisChannelWriter;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.Subscription;
 import io.lettuce.core.cluster.ClusterPushHandler;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.StatefulRedisClusterConnectionImpl;
@@ -10,12 +11,14 @@ import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.codec.RedisCodec;
+import io.lettuce.core.event.connection.ReconnectFailedEvent;
 import io.lettuce.core.json.JsonParser;
 import io.lettuce.core.resource.ClientResources;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +56,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private final Optional<ClientResources> owned;
     private final Consumer<SlotMap> following = this::follow;
     private final Future<?> warming;
+    private final Subscription reconnections;
     /** The last one to the nodes; while a map is pushed, one is enough. */
     private final AtomicReference<CompletableFuture<Partitions>> question = new AtomicReference<>();
 
@@ -69,6 +73,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
         this.slots = slots;
         this.policy = policy;
         this.feed = new PartitionFeed(nodes.get(0));
+        this.reconnections = getResources().eventBus().subscribe(ReconnectFailedEvent.class, this::notReconnected);
         this.warming = getResources()
                 .eventExecutorGroup()
                 .scheduleWithFixedDelay(this::warm, WARM_MILLIS, WARM_MILLIS, TimeUnit.MILLISECONDS);
@@ -142,10 +147,25 @@ public final class FollowingClusterClient extends RedisClusterClient {
             subscriptions.forEach(channels -> channels.follow(map));
         }
         if (someLeftOut) {
-            Future<?> unused = getResources()
-                    .eventExecutorGroup()
-                    .schedule(this::refresh, PartitionFeed.LEFT_OUT.toMillis(), TimeUnit.MILLISECONDS);
+            refreshLater();
         }
+    }
+
+    /** No map tells of a replica's death, and the reads that were under way would wait for it until their timeout. */
+    private void notReconnected(ReconnectFailedEvent event) {
+        if (slots.live()
+                && event.remoteAddress() instanceof InetSocketAddress node
+                && feed.loseReplica(node.getHostString(), node.getPort())) {
+            refresh();
+            refreshLater();
+        }
+    }
+
+    /** When those that are left out now count again. */
+    private void refreshLater() {
+        Future<?> unused = getResources()
+                .eventExecutorGroup()
+                .schedule(this::refresh, PartitionFeed.LEFT_OUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void refresh() {
@@ -250,6 +270,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
     public CompletableFuture<Void> shutdownAsync(long quietPeriod, long timeout, TimeUnit unit) {
         slots.removeListener(following);
         warming.cancel(false);
+        reconnections.close();
         return super.shutdownAsync(quietPeriod, timeout, unit).thenCompose(none -> {
             CompletableFuture<Void> done = new CompletableFuture<>();
             // Else Lettuce would say that they were forgotten.

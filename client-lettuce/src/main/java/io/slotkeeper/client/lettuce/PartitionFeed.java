@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Says the slot map in Lettuce's words. A primary that was lost is left out for a moment: Lettuce then closes its connections, and sends
- * what waits there to the new primary; else it would wait until the old one is back. Thread-safe.
+ * what waits there to the new primary; else it would wait until the old one is back. So is a replica that takes no connection any more. Thread-safe.
  */
 final class PartitionFeed {
     static final Duration LEFT_OUT = Duration.ofSeconds(1);
@@ -55,6 +55,20 @@ final class PartitionFeed {
         lost.forEach(former -> lostAt.put(former.id(), System.nanoTime()));
         map = next;
         return !lost.isEmpty();
+    }
+
+    /**
+     * Leaves out the replica at an address.
+     *
+     * @return false if there is none, or it is left out already
+     */
+    synchronized boolean loseReplica(String host, int port) {
+        return map.shards().stream()
+                .flatMap(shard -> shard.replicas().stream())
+                .filter(replica -> replica.host().equals(host) && replica.port() == port)
+                .findFirst()
+                .map(replica -> lostAt.putIfAbsent(replica.id(), System.nanoTime()) == null)
+                .orElse(false);
     }
 
     /** Whether its connections have been or are about to be closed. */

@@ -77,7 +77,7 @@ final class Attempts<T> {
         SlotMap map = client.slots().map();
         if (!client.slots().live()) {
             // Nobody says who serves the slot now: Vert.x finds out.
-            send(map, client.cluster(), Optional.empty());
+            send(map, client.nodes().finding(), Optional.empty());
             return;
         }
         if (!replicas.isEmpty()) {

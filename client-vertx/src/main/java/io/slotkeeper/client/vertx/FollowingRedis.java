@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A {@link Redis} whose commands go where the pushed slot map says, over one client for each node. What concerns several slots or none, and
- * what is sent over a connection of {@link #connect}, goes through Vert.x's own cluster client. While no coordinator pushes, that client
+ * what is sent over a connection of {@link #connect}, goes through Vert.x's own cluster client. While no coordinator pushes, such a client
  * finds the nodes for everything.
  *
  * <pre>{@code
@@ -154,11 +154,6 @@ public final class FollowingRedis implements Redis {
 
     RetryPolicy policy() {
         return policy;
-    }
-
-    /** Vert.x's own client. */
-    Redis cluster() {
-        return cluster;
     }
 
     NodeClients nodes() {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One client for each node that was asked. Those of primaries that were lost are closed, which ends requests to a node that hangs; so are
@@ -30,19 +31,33 @@ final class NodeClients {
     private final URI example;
     private final Map<String, Redis> clients = new ConcurrentHashMap<>();
     private final Consumer<SlotMap> following = this::follow;
-    private SlotMap map = SlotMap.empty();
+    private SlotMap map;
+
+    /** Null until it is needed. */
+    private Redis finding;
 
     NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options) {
         this.vertx = vertx;
         this.slots = slots;
         this.options = new RedisOptions(options).setType(RedisClientType.STANDALONE);
         this.example = URI.create(options.getEndpoint());
-        slots.addListener(following);
+        synchronized (this) {
+            slots.addListener(following);
+            map = slots.map();
+        }
     }
 
     /** The client of a node. */
     Redis at(String address) {
         return clients.computeIfAbsent(address, this::create);
+    }
+
+    /** A client that finds the nodes by itself. All its requests may wait for any node, so it ends with each primary that is lost. */
+    synchronized Redis finding() {
+        if (finding == null) {
+            finding = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
+        }
+        return finding;
     }
 
     /** The address that the application gave. */
@@ -63,19 +78,27 @@ final class NodeClients {
         Set<String> useless = clients.keySet().stream()
                 .filter(address -> !present.contains(address))
                 .collect(Collectors.toSet());
-        next.primariesLostSince(map).forEach(former -> useless.add(former.address()));
+        List<Node> lost = next.primariesLostSince(map);
+        lost.forEach(former -> useless.add(former.address()));
         map = next;
-        useless.forEach(address -> {
-            Redis client = clients.remove(address);
-            if (client != null) {
-                vertx.setTimer(GRACE_MILLIS, timer -> client.close());
-            }
-        });
+        useless.forEach(address -> closeSoon(clients.remove(address)));
+        if (!lost.isEmpty()) {
+            closeSoon(finding);
+            finding = null;
+        }
     }
 
-    Future<Void> close() {
+    private void closeSoon(Redis client) {
+        if (client != null) {
+            vertx.setTimer(GRACE_MILLIS, timer -> client.close());
+        }
+    }
+
+    synchronized Future<Void> close() {
         slots.removeListener(following);
-        List<Future<Void>> closing = clients.values().stream().map(Redis::close).toList();
+        List<Future<Void>> closing = Stream.concat(clients.values().stream(), Stream.ofNullable(finding))
+                .map(Redis::close)
+                .toList();
         return Future.join(closing).mapEmpty();
     }
 }
