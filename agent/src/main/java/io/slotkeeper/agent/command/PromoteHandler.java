@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Makes the node the primary of its shard: waits for the replication offset, then sends {@code CLUSTER FAILOVER TAKEOVER} and all
@@ -43,6 +44,13 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
 
     private static final long HEARSAY_POLL_MILLIS = 2;
     private static final Request TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
+
+    /**
+     * Valkey 9 deletes keys of other nodes' slots with a takeover, and then passes that on as a write: its replicas end by it, and the node takes
+     * over again whenever it reads its append-only file.
+     */
+    private static final Request UNREPLICATED_TAKEOVER = NodeRequests.of(
+            "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
 
     /** What this process holds is what counts, as one that has started as a primary has yet to prove. */
     private static final Request MARK_AS_ELECTED =
@@ -125,7 +133,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
         boolean unannounced = !slotsOf(order, Takeover::added).isEmpty();
-        return node.runAndRead(takeOverRequests(order))
+        return send(order, permit)
                 .compose(replies ->
                         unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
                 .compose(replies -> {
@@ -138,6 +146,24 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                                     .map(forgotten -> outcome);
                 })
                 .onSuccess(outcome -> hasten());
+    }
+
+    /** Where scripts are not allowed, a shard with a primary is better than one without. */
+    private Future<List<NodeReply>> send(Order.Promote order, Permit permit) {
+        if (!mayBeValkey()) {
+            return node.runAndRead(takeOverRequests(order, TAKEOVER));
+        }
+        return node.runAndRead(takeOverRequests(order, UNREPLICATED_TAKEOVER)).compose(replies -> {
+            boolean again = takeover(order).isPresent()
+                    && order.isFor(runId())
+                    && permit.refusal().isEmpty()
+                    && guardian.objection(order).isEmpty();
+            return again ? node.runAndRead(takeOverRequests(order, TAKEOVER)) : Future.succeededFuture(replies);
+        });
+    }
+
+    private boolean mayBeValkey() {
+        return node.state().view().filter(NodeView::mayBeValkey).isPresent();
     }
 
     /** Of the process at the other end of the connection; empty while it has not said so. */
@@ -180,10 +206,12 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      * The marks come with the promotion, in one step: a moved key must never look missing. A node that is promoted already has
      * them, and Valkey 9 ends by a failed assertion when a primary with replicas is told of slots within a transaction.
      */
-    private List<Request> takeOverRequests(Order.Promote order) {
-        List<Request> requests = new ArrayList<>(List.of(TAKEOVER));
+    private List<Request> takeOverRequests(Order.Promote order, Request takeover) {
+        List<Request> requests = new ArrayList<>();
         requests.addAll(SlotCommands.inParts("DELSLOTS", slotsOf(order, Takeover::disowned)));
         requests.addAll(SlotCommands.inParts("ADDSLOTS", slotsOf(order, Takeover::added)));
+        // Valkey would delete the keys of slots that it gets only afterwards.
+        requests.add(mayBeValkey() ? requests.size() : 0, takeover);
         order.marks().forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
         order.formers().stream()
@@ -306,6 +334,10 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
             }
         }
         NodeReply exec = replies.get(replies.size() - 1);
-        return exec.size() == 0 ? "" : exec.element(0).error();
+        return IntStream.range(0, exec.size())
+                .mapToObj(i -> exec.element(i).error())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -1,0 +1,105 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A takeover of Valkey 9 deletes the keys of slots that it takes for another's, and then counts as a write. Node 3 follows node 1. */
+class ValkeyTakeoverIT {
+    private static final String SLOT = "7";
+    private static final String KEY = "{" + HashTags.forSlot(7) + "}";
+
+    private AgentHarness harness;
+
+    /** Both hold a key of a slot that they take node 0 for the owner of. */
+    @BeforeEach
+    void form() {
+        harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness.awaitView(1, NodeView::clusterOk);
+        harness.awaitView(3, NodeView::clusterOk);
+        try (RedisProbe primary = probe(1)) {
+            primary.command(
+                    "CLUSTER", "SETSLOT", SLOT, "IMPORTING", harness.id(0).hex());
+            primary.command("ASKING");
+            primary.command("SET", KEY, "held");
+            primary.command("CLUSTER", "SETSLOT", SLOT, "STABLE");
+        }
+        harness.awaitView(3, view -> view.keys() == 1 && view.looseEnds().open().isEmpty());
+    }
+
+    @AfterEach
+    void end() {
+        if (harness != null) {
+            harness.close();
+        }
+    }
+
+    /** Its replicas would take over in turn, or end by it, and so would the node itself when it reads its append-only file. */
+    @Test
+    void theTakeoverIsPassedOnToNobody() throws IOException {
+        try (RedisProbe node = probe(3)) {
+            node.command("CONFIG", "SET", "appendonly", "yes");
+            Awaitility.await()
+                    .until(() -> node.info("aof_rewrite_in_progress").equals("0")
+                            && node.info("aof_rewrite_scheduled").equals("0"));
+        }
+
+        promote(SlotSet.empty());
+
+        harness.redis.server(3).stop();
+        try (Stream<Path> files = Files.walk(harness.redis.server(3).options().directory())) {
+            assertThat(files.filter(file -> file.toString().endsWith(".incr.aof")))
+                    .singleElement(InstanceOfAssertFactories.PATH)
+                    .content()
+                    .contains(KEY)
+                    .doesNotContainIgnoringCase("TAKEOVER");
+        }
+    }
+
+    @Test
+    void keysStayOfSlotsThatComeWithTheTakeover() {
+        promote(SlotSet.parse("0-99"));
+
+        assertThat(harness.awaitView(3, view -> view.slots().size() == 100).keys())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aUserWithoutScriptsTakesOverAllTheSame() {
+        try (RedisProbe replica = probe(3)) {
+            replica.command("ACL", "SETUSER", "default", "-eval");
+        }
+
+        promote(SlotSet.parse("0-99"));
+
+        assertThat(harness.awaitView(3, view -> view.slots().size() == 100).keys())
+                .isEqualTo(1);
+    }
+
+    /** An agent that has just started refuses it. */
+    private void promote(SlotSet slots) {
+        Order order =
+                new Order.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+        Awaitility.await().untilAsserted(() -> harness.done(3, order));
+    }
+
+    private RedisProbe probe(int node) {
+        return new RedisProbe(harness.redis.server(node).address());
+    }
+}
