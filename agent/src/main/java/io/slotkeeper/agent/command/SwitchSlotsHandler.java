@@ -49,20 +49,18 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
     public Future<Outcome> handle(SlotOrder.SwitchSlots order, Permit permit) {
         SlotSwitch change = new SlotSwitch(vertx, options, order.slots(), order.target());
         if (order.alone()) {
-            return Future.all(node.run(NodeRequests.INFO_SERVER), change.openAlone())
-                    .compose(ready -> permit.demanded().map(permitted -> ready.<NodeReply>resultAt(0)))
-                    .compose(server -> isValkey(server) ? change.drop() : change.give())
+            return prepared(change, change.openAlone())
+                    .compose(valkey -> permit.demanded().compose(permitted -> valkey ? change.drop() : change.give()))
                     .compose(given -> pause.over(order.slots(), permit))
                     .recover(e -> Future.succeededFuture(Outcome.failed(e.getMessage())))
                     .eventually(change::close);
         }
         long contested = System.nanoTime() + LONGEST_CONTEST_NANOS;
-        return Future.all(node.run(NodeRequests.INFO_SERVER), change.open())
-                .compose(ready -> outrank(change, order.target().id(), contested)
-                        .compose(higher -> permit.demanded())
-                        .map(permitted -> ready.<NodeReply>resultAt(0)))
-                .compose(server -> change.take().compose(taken -> give(change, order, isValkey(server))
-                        .transform(given -> resume(change, order, permit, given))))
+        return prepared(change, change.open())
+                .compose(valkey -> outrank(change, order.target().id(), contested)
+                        .compose(higher -> change.prepareToTake())
+                        .compose(queued -> permit.demanded())
+                        .compose(permitted -> handOver(change, order, permit, valkey)))
                 .recover(e -> Future.succeededFuture(Outcome.failed(e.getMessage())))
                 .eventually(change::close);
     }
@@ -99,14 +97,24 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
                 .mapEmpty();
     }
 
-    private static boolean isValkey(NodeReply server) {
-        return InfoReply.parse(server.text()).isValkey();
+    /** Changes nothing yet. Tells whether the node is Valkey, which gives no slots away by a transaction. */
+    private Future<Boolean> prepared(SlotSwitch change, Future<Void> open) {
+        return Future.all(node.run(NodeRequests.INFO_SERVER), open)
+                .map(ready ->
+                        InfoReply.parse(ready.<NodeReply>resultAt(0).text()).isValkey())
+                .compose(valkey -> valkey
+                        ? Future.succeededFuture(true)
+                        : change.prepareToGive().map(false));
     }
 
-    private Future<Void> give(SlotSwitch change, SlotOrder.SwitchSlots order, boolean byHearsay) {
-        return byHearsay
-                ? change.announce(others(order.target().id())).compose(told -> lost(order.slots(), LONGEST_HEARSAY))
+    /** The log has given the slots to the target: if that fails in this very moment, the node has given them alone, and keeps their keys. */
+    private Future<Outcome> handOver(SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit, boolean byHearsay) {
+        Future<Void> taken = change.take();
+        Future<Void> given = byHearsay
+                ? taken.compose(owner -> change.announce(others(order.target().id())))
+                        .compose(told -> lost(order.slots(), LONGEST_HEARSAY))
                 : change.give();
+        return taken.compose(owner -> given.transform(ended -> resume(change, order, permit, ended)));
     }
 
     /** Done when the node has heard that the slots are not its own any more. */

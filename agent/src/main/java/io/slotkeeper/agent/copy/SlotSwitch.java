@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * target   writes go on; all nodes are told
  * </pre>
  *
+ * <p>Both transactions are queued first, and the node's {@code EXEC} is sent right behind the target's. So it is at the node before the target's
+ * gossip, by which Redis 8 would end while its writes are paused; and the target has its own before a redirected client gets there.
+ *
  * <p>Valkey takes {@code SETSLOT} for a write, so it waits while writes are paused, and version 9 ends by a failed assertion when a
  * primary with replicas meets one in a transaction. There the node hears from the target that the slots are gone, and deletes its
  * copies itself.
@@ -95,28 +98,37 @@ public final class SlotSwitch {
         });
     }
 
-    /**
-     * Makes the target their owner; its clients' writes wait for {@link #resume}. Its config epoch has to be above the node's
-     * ({@link #raiseEpoch}).
-     */
-    public Future<Void> take() {
+    /** Has the target queue what {@link #take} carries out. Its config epoch has to be above the node's ({@link #raiseEpoch}). */
+    public Future<Void> prepareToTake() {
         RespWriter out = new RespWriter();
         out.command("MULTI");
         out.command(withSlots("CLUSTER", "DELSLOTS"));
         out.command(withSlots("CLUSTER", "ADDSLOTS"));
         out.command("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE");
-        out.command("EXEC");
-        return accepted("the target", ask(target, out, 8));
+        return accepted("the target", ask(target, out, 4));
     }
 
-    /** Has the node send clients to the target. */
-    public Future<Void> give() {
+    /** Makes the target their owner; its clients' writes wait for {@link #resume}. */
+    public Future<Void> take() {
+        return execute("the target", target, 3);
+    }
+
+    /** Has the node queue what {@link #give} carries out. */
+    public Future<Void> prepareToGive() {
         RespWriter out = new RespWriter();
         out.command("MULTI");
         out.command(withSlots("CLUSTER", "DELSLOTS"));
         each(slot -> out.command("CLUSTER", "SETSLOT", slot, "NODE", owner.id().hex()));
-        out.command("EXEC");
-        return accepted("the node", ask(node, out, 2 * slots.size() + 4));
+        return accepted("the node", ask(node, out, slots.size() + 2));
+    }
+
+    /** Has the node send clients to the target, as it was prepared to. */
+    public Future<Void> give() {
+        return execute("the node", node, slots.size() + 1);
+    }
+
+    private Future<Void> execute(String who, NetSocket socket, int queued) {
+        return accepted(who, ask(socket, new RespWriter().command("EXEC"), queued + 1));
     }
 
     /** Has the node refuse the slots' clients; which node is theirs it hears from that one. */
