@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -60,6 +61,28 @@ class SlotLanesIT {
             harness.done(1, new SlotOrder.CloseSlots(SlotSet.parse("7")));
 
             harness.awaitView(3, view -> view.looseEnds().open().isEmpty());
+        }
+    }
+
+    /** To mark them all takes longer than one order has. */
+    @Test
+    void copiesInManySlotsAreDeleted() {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+                RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            harness.done(1, importing(harness, SLOTS));
+            harness.awaitView(1, NodeView::clusterOk);
+            SLOTS.stream().forEach(slot -> {
+                target.command("ASKING");
+                target.command("SET", "{" + HashTags.forSlot(slot) + "}", "copy");
+            });
+
+            Awaitility.await().until(() -> {
+                harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 100));
+                return target.dbSize() == 0;
+            });
+            assertThat((String) target.command("INFO", "commandstats"))
+                    .as("each slot was marked once, and closed once at most")
+                    .containsPattern("setslot:calls=(" + SLOTS.size() + "|" + 2 * SLOTS.size() + "),");
         }
     }
 

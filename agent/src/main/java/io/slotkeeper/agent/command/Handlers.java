@@ -96,11 +96,9 @@ final class Handlers {
         on(OrderType.KILL_NODE, Order.KillNode.class, new KillNodeHandler(node, node.process()));
         SideConnection side = new SideConnection(vertx, options);
         SideConnection marks = new SideConnection(vertx, options);
+        SlotLanes lanes = new SlotLanes(vertx, options, marks);
         on(OrderType.TAKE_SLOTS, SlotOrder.TakeSlots.class, new TakeSlotsHandler(node, marks));
-        on(
-                OrderType.SET_SLOTS,
-                SlotOrder.SetSlots.class,
-                new SetSlotsHandler(vertx, node, new SlotLanes(vertx, options, marks)));
+        on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
         on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(side, node, options.credentials()));
         FinishedCopies finished = new FinishedCopies();
         on(
@@ -116,7 +114,7 @@ final class Handlers {
                 .recover(Outcome::givenUp));
         on(OrderType.SETTLE_SLOTS, SlotOrder.SettleSlots.class, (order, permit) -> atomic.settle(order, permit)
                 .recover(Outcome::givenUp));
-        on(OrderType.PURGE_SLOTS, SlotOrder.PurgeSlots.class, new PurgeSlotsHandler(vertx, side));
+        on(OrderType.PURGE_SLOTS, SlotOrder.PurgeSlots.class, new PurgeSlotsHandler(vertx, side, lanes));
         on(OrderType.RESTORE_KEYS, SlotOrder.RestoreKeys.class, new RestoreKeysHandler(vertx, options, side, finished));
         on(OrderType.SCAN_SLOTS, SlotOrder.ScanSlots.class, new ScanSlotsHandler(side));
         OpenSlotsHandler openSlots = new OpenSlotsHandler(node, marks);

@@ -11,6 +11,7 @@ import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.KeyDeletion.Holding;
+import io.slotkeeper.agent.slots.SlotLanes.Saying;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -51,12 +52,14 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
 
     private final Vertx vertx;
     private final NodeCommands node;
+    private final SlotLanes lanes;
     /** Clients that waited for keys of these slots have been redirected. */
     private final Set<SlotSet> redirected = new HashSet<>();
 
-    public PurgeSlotsHandler(Vertx vertx, NodeCommands node) {
+    public PurgeSlotsHandler(Vertx vertx, NodeCommands node, SlotLanes lanes) {
         this.vertx = vertx;
         this.node = node;
+        this.lanes = lanes;
     }
 
     @Override
@@ -71,7 +74,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     private Future<Outcome> look(SlotOrder.PurgeSlots order, long until) {
         return node.run(AtomicSlotsHandler.COMMAND)
                 .compose(known -> AtomicSlotsHandler.takesSlots(known)
-                        ? node.run(marks(order, order.slots().stream().boxed().toList()))
+                        ? node.run(marks(order))
                         : Future.succeededFuture(List.of()))
                 .compose(shown -> refusal(
                                 shown.stream().filter(reply -> !reply.error().contains(OWN_SLOT)))
@@ -86,9 +89,9 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .map(refused -> Outcome.failed("the copies cannot be deleted: " + refused.error()));
     }
 
-    private static List<Request> marks(SlotOrder.PurgeSlots order, List<Integer> slots) {
-        return slots.stream()
-                .map(slot -> SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, order.owner()))
+    private static List<Request> marks(SlotOrder.PurgeSlots order) {
+        return order.slots().stream()
+                .mapToObj(slot -> SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, order.owner()))
                 .toList();
     }
 
@@ -123,25 +126,39 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                     .compose(waited -> purge(order, holding, until));
         }
         List<Integer> slots = holding.stream().map(Holding::slot).toList();
-        return node.ask(marks(order, slots)).compose(marked -> refusal(marked.stream())
+        return open(order, slots).compose(marked -> refusal(marked.stream())
                 .map(Future::succeededFuture)
-                .orElseGet(() -> nameOwner(order, slots).compose(named -> delete(order, holding, until))));
+                .orElseGet(() -> delete(order, holding, until)));
     }
 
     /**
-     * A node refuses every command for a slot of which it knows no owner, as when the one it knew has become a replica. While it imports the slot it
+     * Marks those that are not marked yet: on Valkey that may take longer than an order has, and the next one has to get further.
+     *
+     * <p>A node refuses every command for a slot of which it knows no owner, as when the one it knew has become a replica. While it imports the slot it
      * hears of no other, so it is told.
      */
-    private Future<?> nameOwner(SlotOrder.PurgeSlots order, List<Integer> slots) {
+    private Future<List<NodeReply>> open(SlotOrder.PurgeSlots order, List<Integer> slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
-            SlotSet owned = ClusterNodesReply.parse(reply.text()).lines().stream()
-                    .map(ClusterNodeLine::slots)
-                    .reduce(SlotSet.empty(), SlotSet::union);
-            List<Request> requests = slots.stream()
-                    .filter(slot -> !owned.contains(slot))
-                    .flatMap(slot -> SlotCommands.set(SlotMark.Kind.IMPORTING, slot, order.owner()).stream())
-                    .toList();
-            return requests.isEmpty() ? Future.succeededFuture() : node.run(requests);
+            ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
+            if (nodes.myself().primary().isPresent()) {
+                return Future.succeededFuture(List.of(NodeReply.error("the node is a replica")));
+            }
+            SlotSet owned = nodes.lines().stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
+            // The node refuses a mark for a slot of its own, and that keeps its keys.
+            SlotSet marked = OpenSlotGroup.all(nodes.myself().openSlots().stream()
+                            .filter(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING)
+                            .toList())
+                    .minus(nodes.myself().slots());
+            List<Saying> sayings = new ArrayList<>();
+            for (int slot : slots) {
+                if (!owned.contains(slot)) {
+                    SlotCommands.set(SlotMark.Kind.IMPORTING, slot, order.owner())
+                            .forEach(request -> sayings.add(new Saying(slot, request)));
+                } else if (!marked.contains(slot)) {
+                    sayings.add(new Saying(slot, SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, order.owner())));
+                }
+            }
+            return sayings.isEmpty() ? Future.succeededFuture(List.of()) : lanes.say(sayings);
         });
     }
 
@@ -160,20 +177,16 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .map(reply -> OpenSlotGroup.all(
                                 ClusterNodesReply.parse(reply.text()).myself().openSlots())
                         .intersect(order.slots()))
-                .compose(open -> {
-                    List<Request> requests = new ArrayList<>();
-                    // All of them: a replica of Valkey has marks too, and may keep some that its primary has lost.
-                    if (!open.isEmpty()) {
-                        order.slots().stream().forEach(slot -> requests.add(SlotCommands.close(slot)));
-                    }
-                    requests.add(NodeRequests.INFO_REPLICATION);
-                    return node.ask(requests);
-                })
-                .compose(replies ->
-                        InfoReply.parse(replies.get(replies.size() - 1).text()).onlineReplicas() > 0
-                                ? node.run(NodeRequests.of("WAIT", "1", CONFIRM_MILLIS))
-                                        .map(NodeReply::number)
-                                : Future.succeededFuture(1L))
+                // All of them: a replica of Valkey has marks too, and may keep some that its primary has lost.
+                .compose(open -> open.isEmpty()
+                        ? Future.succeededFuture()
+                        : lanes.say(order.slots().stream()
+                                .mapToObj(slot -> new Saying(slot, SlotCommands.close(slot)))
+                                .toList()))
+                .compose(closed -> node.run(NodeRequests.INFO_REPLICATION))
+                .compose(replication -> InfoReply.parse(replication.text()).onlineReplicas() > 0
+                        ? node.run(NodeRequests.of("WAIT", "1", CONFIRM_MILLIS)).map(NodeReply::number)
+                        : Future.succeededFuture(1L))
                 .compose(replicas -> replicas > 0
                         ? Future.succeededFuture(Outcome.DONE.with(new MoveFigures(0, 0, 0, 0).toMap()))
                         : unfinished());

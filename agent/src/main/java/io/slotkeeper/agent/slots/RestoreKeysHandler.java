@@ -57,9 +57,10 @@ public final class RestoreKeysHandler implements OrderHandler<SlotOrder.RestoreK
         MissingKeys missing = new MissingKeys(vertx, options, order.owner());
         return missing.open()
                 .compose(open -> begins ? areDeleted(order, missing) : Future.succeededFuture(false))
-                .compose(deleted -> {
+                .compose(deleted -> deleted ? Future.succeededFuture(order.slots()) : withoutCopies(order.slots()))
+                .compose(needless -> {
                     last = Optional.of(order);
-                    seen = deleted ? order.slots() : seen;
+                    seen = seen.union(needless);
                     return Retry.until(next(order, missing, until), () -> Future.succeededFuture());
                 })
                 .recover(Outcome::givenUp)
@@ -71,6 +72,19 @@ public final class RestoreKeysHandler implements OrderHandler<SlotOrder.RestoreK
                 .or(() -> finished.of(order.slots()))
                 .map(point -> missing.areDeleted(order.slots(), point))
                 .orElse(Future.succeededFuture(false));
+    }
+
+    /** They get no mark, which Valkey could take for a reason to claim them. Where keys are hidden, a count says nothing. */
+    private Future<SlotSet> withoutCopies(SlotSet slots) {
+        int[] all = slots.stream().toArray();
+        return node.run(AtomicSlotsHandler.COMMAND)
+                .compose(known -> known.isError() || AtomicSlotsHandler.takesSlots(known)
+                        ? Future.succeededFuture(SlotSet.empty())
+                        : node.ask(SlotCommands.count(slots))
+                                .map(counts -> SlotSet.ofSlots(IntStream.range(0, all.length)
+                                        .filter(i -> !counts.get(i).isError()
+                                                && counts.get(i).number() == 0)
+                                        .map(i -> all[i]))));
     }
 
     /** One slot after the other. */
