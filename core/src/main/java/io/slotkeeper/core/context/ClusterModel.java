@@ -38,6 +38,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final FailureDetector detector;
     private final AgentNews news;
     private final ConfigEpochs configEpochs = new ConfigEpochs();
+    private final Bans bans = new Bans();
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
     /** By shard, for one step, and as long as nothing changes in it: all parts of the loop look at the same shard. */
@@ -90,6 +91,15 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     public ConfigEpochs configEpochs() {
         return configEpochs;
+    }
+
+    Bans bans() {
+        return bans;
+    }
+
+    /** Whether the other nodes keep forgetting it, see {@link Bans}. */
+    public boolean isBanned(Node node) {
+        return bans.isBanned(node.id(), now);
     }
 
     /** The replicated state that this coordinator last heard of. */

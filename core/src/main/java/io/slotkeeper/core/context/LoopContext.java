@@ -2,9 +2,14 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Rank;
 import io.slotkeeper.core.record.ApplyOutcome;
@@ -22,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What the parts of the control loop share: all that is known of the cluster, and the ways to act on it, which are orders to agents, records for
@@ -191,11 +198,45 @@ public final class LoopContext extends ClusterModel {
             return;
         }
         long id = nextNumber();
-        openCommands.put(id, order instanceof Order.BumpEpoch ? untilAnswered(node, then) : then);
+        openCommands.put(id, watched(node, order, then));
         Guard guard = new Guard(rank(), shard, Rank.of(shard.isEmpty() ? 0 : state().era(), epoch), notAfterNanos);
         GuardedOrder command = new GuardedOrder(id, guard, order);
         String address = session.get().report().identity().commandAddress();
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
+    }
+
+    /** Some orders leave more behind than reports tell. */
+    private Consumer<CommandOutcome> watched(Node node, Order order, Consumer<CommandOutcome> then) {
+        if (order instanceof Order.Promote promote) {
+            return notingBans(node, () -> promote.formers().stream().map(FormerPrimary::node), then);
+        }
+        if (order instanceof Order.Forget forget) {
+            return notingBans(
+                    node, () -> onceMembers().filter(id -> !forget.members().contains(id)), then);
+        }
+        return order instanceof Order.BumpEpoch ? untilAnswered(node, then) : then;
+    }
+
+    /** @param forgettable count as forgotten if the node knows fewer others afterwards */
+    private Consumer<CommandOutcome> notingBans(
+            Node node, Supplier<Stream<NodeId>> forgettable, Consumer<CommandOutcome> then) {
+        int known = sessionOf(node)
+                .flatMap(session -> session.report().view())
+                .map(NodeView::knownNodes)
+                .orElse(0);
+        return outcome -> {
+            outcome.report()
+                    .flatMap(AgentReport::view)
+                    .filter(view -> view.knownNodes() < known)
+                    .ifPresent(view -> bans().forgot(view, forgettable.get(), now()));
+            then.accept(outcome);
+        };
+    }
+
+    private Stream<NodeId> onceMembers() {
+        return Stream.concat(
+                state().map().shards().stream().flatMap(Shard::nodes).map(Node::id),
+                state().maintenance().membership().outside());
     }
 
     /** Until it has answered, the node may have a higher config epoch than it last said. */

@@ -234,7 +234,7 @@ final class RequestChecks {
     private Optional<String> forgotten(ShardView view, NodeSight replica) {
         int known = view.primary().view().map(NodeView::knownNodes).orElse(0);
         boolean unknown = replica.view().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
-        return unknown
+        return unknown || context.isBanned(replica.node())
                 ? Optional.of("its primary may have forgotten it; they are introduced within a minute")
                 : Optional.empty();
     }

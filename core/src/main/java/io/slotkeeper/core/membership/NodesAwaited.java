@@ -35,7 +35,7 @@ public final class NodesAwaited {
         return switch (operation.plan().kind()) {
             case MOVE, REBALANCE, DRAIN_SHARD, REVERT -> Optional.empty();
             case ADD_SHARD -> unacquainted();
-            case ADD_REPLICA -> firstOf(joining(operation), unacquainted());
+            case ADD_REPLICA -> firstOf(joining(operation).or(() -> banned(operation)), unacquainted());
             case REMOVE_SHARD, REMOVE_REPLICA, FORGET_NODE -> firstOf(leaving(operation), unacquainted());
         };
     }
@@ -49,6 +49,13 @@ public final class NodesAwaited {
                 .filter(node -> !hasJoined(node))
                 .findFirst()
                 .map(node -> node.agent() + " has yet to copy its primary");
+    }
+
+    private Optional<String> banned(Operation operation) {
+        return operation.plan().nodes().stream()
+                .filter(context::isBanned)
+                .findFirst()
+                .map(node -> "the other nodes keep forgetting " + node.agent() + " for a minute after its removal");
     }
 
     private boolean hasJoined(Node node) {

@@ -126,7 +126,9 @@ final class CopyRun extends WindowRun {
             commit(from, to);
             return;
         }
-        if (isGivenUp() || !serve(from, to) || isTakenAway(from) || isContested(from, to)) {
+        // Marks that name a former source go first: that one may not give its claim up while they stand.
+        boolean clearing = step <= CLEARING && importsFromAnother(to);
+        if (isGivenUp() || !serve(from, to) || isTakenAway(from) || (!clearing && isContested(from, to))) {
             return;
         }
         switch (step) {
@@ -149,6 +151,12 @@ final class CopyRun extends WindowRun {
             }
             default -> finish(from, to);
         }
+    }
+
+    private boolean importsFromAnother(Shard to) {
+        return port.openSlots(to.primary()).stream()
+                .anyMatch(open -> !open.peer().equals(source)
+                        && open.slots().intersects(window().move().slots()));
     }
 
     /** As late as does not hold the move up: a node names each marked slot whenever it is asked for its view, or saves it. */

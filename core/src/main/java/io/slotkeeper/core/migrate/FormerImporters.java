@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Former primaries of Valkey that a move has to wait for. One that still has slots marked as imported takes them by itself, with the highest
- * config epoch, as soon as it hears that their source has given them up. With that epoch it wins its whole shard back, and a successor that has
- * other slots besides deletes the keys. It is harmless for as long as the source keeps those slots, and once it is a replica.
+ * config epoch, as soon as it hears that their source has given them up. With that epoch it wins its whole shard back, and its successor
+ * deletes the keys. It is harmless for as long as the source keeps those slots, and once it is a replica.
  *
  * <pre>
  * a replica of the map, in   is waited for if

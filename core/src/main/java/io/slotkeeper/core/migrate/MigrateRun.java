@@ -360,6 +360,10 @@ final class MigrateRun extends WindowRun {
             } else if (!result.done()) {
                 met = MoveProblem.of(result.text()).map(problem -> new Met(problem, result.text()));
                 retrySoon(from.primary().address() + ": " + result.text());
+                if (same && met.isEmpty() && window().state() == MoveWindow.State.OPEN) {
+                    // A node that forgets the other one, if only for a moment, drops its marks.
+                    step = MARKING_TARGET;
+                }
             }
         });
     }

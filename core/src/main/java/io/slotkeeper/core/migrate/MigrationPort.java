@@ -38,6 +38,9 @@ public interface MigrationPort {
     /** A former primary that could take slots by itself if these moved, see {@link FormerImporters}; empty when there is none. */
     Optional<Node> formerImporter(SlotMove move);
 
+    /** The other nodes keep forgetting it, and the marks that name it, for up to a minute. */
+    boolean isBanned(Node node);
+
     /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
     boolean isUnproven(Shard shard);
 

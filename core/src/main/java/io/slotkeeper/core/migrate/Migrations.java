@@ -141,6 +141,11 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
+    public boolean isBanned(Node node) {
+        return context.isBanned(node);
+    }
+
+    @Override
     public boolean isUnproven(Shard shard) {
         return context.sight(shard.primary())
                 .view()

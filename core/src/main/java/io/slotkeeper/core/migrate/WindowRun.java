@@ -102,7 +102,7 @@ abstract class WindowRun {
      * besides deletes its keys, and they may be all that is left of the shard's.
      */
     final boolean isContested(Shard from, Shard to) {
-        if (isUnproven(from) || isUnproven(to)) {
+        if (isUnproven(from) || isUnproven(to) || isBanned(from.primary()) || isBanned(to.primary())) {
             return true;
         }
         if (awaits(port.unboundedClaimant(from), "may claim the slots still, and could win them back")
@@ -116,6 +116,14 @@ abstract class WindowRun {
         contested.ifPresent(shard -> retrySoon("a node that is down, or was replaced, claims slots of shard "
                 + shard.id() + " with a config epoch that its primary has yet to pass"));
         return contested.isPresent();
+    }
+
+    private boolean isBanned(Node primary) {
+        boolean banned = port.isBanned(primary);
+        if (banned) {
+            retrySoon("the other nodes keep forgetting " + primary.label() + " for up to a minute");
+        }
+        return banned;
     }
 
     /** Its removal would queue behind this operation. */

@@ -2,6 +2,7 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.Effect;
@@ -46,6 +47,7 @@ public final class Reconciler {
     private static final long REPEAT_AT_LEAST_EVERY_MILLIS = 30_000;
     /** From Redis 7.2 on nobody can be introduced to a node that was forgotten less than a minute ago; then it must not take long. */
     private static final long MEET_AT_LEAST_EVERY_MILLIS = 4000;
+
     /** So many times in the usual rhythm: much needs a few attempts while nodes get to know each other. */
     private static final int EAGER_ATTEMPTS = 8;
 
@@ -68,6 +70,9 @@ public final class Reconciler {
 
     /** When an urgent order was last sent to an agent. */
     private final Map<String, Long> urgentNanos = new HashMap<>();
+
+    /** When an agent's node was last introduced to the others. */
+    private final Map<String, Long> introducedNanos = new HashMap<>();
 
     private long busyTerm;
 
@@ -181,7 +186,7 @@ public final class Reconciler {
                     .filter(first -> !isDone(before.get(first)))
                     .orElse(need.rule);
             Order order = next.order(repairCase);
-            if (!isRecent(before.get(next)) && mayOrder(node, order)) {
+            if (!isRecent(before.get(next)) && !next.isPutOff(repairCase) && mayOrder(node, order)) {
                 send(view.shard(), sight, next, order);
             }
         }
@@ -282,11 +287,20 @@ public final class Reconciler {
         }
     }
 
+    /** A node that was forgotten less than a minute ago is forgotten again after each introduction: that would fill the history. */
+    private boolean isNews(RepairRule rule, Node node) {
+        if (rule != RepairRule.MEET) {
+            return true;
+        }
+        Long last = introducedNanos.put(node.agent(), context.now().nanos());
+        return last == null || context.now().millisSince(last) >= Bans.MILLIS;
+    }
+
     private void note(Shard shard, NodeSight sight, Attempt attempt, CommandOutcome outcome) {
         if (attempt.rule.isRoutine()) {
             return;
         }
-        if (outcome.done() && attempt.count == 1) {
+        if (outcome.done() && attempt.count == 1 && isNews(attempt.rule, sight.node())) {
             context.note(
                     Effect.Note.Level.INFO,
                     shard.id(),

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * RECLAIM       the primary lost slots that nobody owns, for a while      give it its slots
  * YIELD         it claims slots, or holds keys without slots, although   give up slots and keys
  *               another serves, and gossip will not demote it; or its
- *               shard is lost
+ *               shard is lost; not while Valkey imports slots from it
  * REUNITE       it may hold what its successor has lost, claims the      meet that one: whoever of them then follows the other,
  *               same slots, and refuses writes                           the data stays
  * BUMP_EPOCH    the config epoch of a primary of the map is not above     take a higher one
@@ -193,6 +193,11 @@ enum RepairRule {
     /** Whether an order that is still under way, or was lost, may not hold this one up: until it arrives, writes may be lost. */
     boolean isUrgent() {
         return this == FENCE || this == BUMP_EPOCH;
+    }
+
+    /** Whether it applies, and yet has to wait. So do the rows below it: one of them would introduce the node to those that it could win against. */
+    boolean isPutOff(RepairCase repairCase) {
+        return this == YIELD && Repairs.isImportedFrom(repairCase);
     }
 
     /** The row that is carried out before this one. A node that has fenced itself would serve again as soon as the others follow it. */

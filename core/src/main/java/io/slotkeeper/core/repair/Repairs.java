@@ -10,6 +10,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
@@ -109,6 +110,20 @@ final class Repairs {
                 && (serving.slots().equals(c.reported().slots())
                         || c.reported().slots().isEmpty())
                 && Coverage.of(c.shard().primary(), c.sight()) != Coverage.ALL;
+    }
+
+    /**
+     * Valkey takes the slots that it imports from a primary as soon as that one claims them no more, with whatever copies it has; their true owner
+     * then deletes its keys.
+     */
+    static boolean isImportedFrom(RepairCase c) {
+        return c.context().state().map().shards().stream()
+                .map(shard -> c.context().sight(shard.primary()))
+                .filter(primary -> !primary.isDead())
+                .flatMap(primary -> primary.view().filter(NodeView::mayBeValkey).stream())
+                .flatMap(primary -> primary.looseEnds().openSlots().stream())
+                .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING
+                        && open.peer().equals(c.sight().id()));
     }
 
     /** Whoever has the newer claim then goes on as the primary: only the one of the map may, unless it is to be replaced anyway. */

@@ -134,6 +134,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public boolean isBanned(Node node) {
+        return false;
+    }
+
+    @Override
     public Optional<Node> unboundedClaimant(Shard shard) {
         return Optional.empty();
     }

@@ -29,6 +29,22 @@ import org.junit.jupiter.api.Test;
 
 /** No key is lost when primaries, leaders, orders and people fail while slots are on their way. */
 class MigratorFaultsTest extends MovedSlots {
+    /** As a node does that forgets the source. */
+    @Test
+    void aTargetThatHasDroppedItsMarksGetsThemAgain() {
+        port.begunByHand = true;
+        Random random = new Random(1);
+        while (port.pending.stream().noneMatch(order -> order.what().contains("MoveKeys"))) {
+            migrator.attend();
+            port.step(random, 0);
+        }
+        port.node(4).importing.clear();
+
+        run(2, 0);
+
+        checkMoved();
+    }
+
     /** The target may own the slots already, so the source's replica must not claim them. */
     @Test
     void noPrimaryIsReplacedBeforeTheNodesHaveSaidWhoOwnsTheSlots() {

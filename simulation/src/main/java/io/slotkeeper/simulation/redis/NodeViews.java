@@ -24,7 +24,11 @@ final class NodeViews {
     }
 
     void release(Release release) {
-        version = release == Release.VALKEY ? NodeView.VERSION_OF_VALKEY : VERSION_OF_REDIS;
+        version = switch (release) {
+            case REDIS_6_2, REDIS_7_0 -> VERSION_OF_REDIS;
+            case REDIS_7_2, REDIS_8 -> "7.2.11";
+            case VALKEY -> NodeView.VERSION_OF_VALKEY;
+        };
     }
 
     /** A mistake: a replica that cannot log in is said to be linked. */

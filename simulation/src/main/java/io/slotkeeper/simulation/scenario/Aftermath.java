@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.core.context.Bans;
 import static io.slotkeeper.simulation.cluster.Invariants.require;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
@@ -34,7 +35,9 @@ final class Aftermath {
     /** So much longer where a host is lost: a new leader waits for an agent that it has never heard. */
     private static final long UNHEARD_MILLIS = DetectionSettings.defaults().graceMillis();
 
-    static final long READY_MILLIS = 60_000;
+    /** A move may wait for the end of a ban. */
+    static final long READY_MILLIS = Bans.MILLIS + 15_000;
+
     private static final long DECISION_MILLIS = 1_000;
     private static final long LOOK_MILLIS = 20;
 

@@ -5,18 +5,27 @@ import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
 import static io.slotkeeper.simulation.scenario.AskedOperations.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +101,100 @@ class ValkeyScenarioTest {
                 .isEqualTo(OperationState.DONE);
 
         assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
+    }
+
+    /** The simulator's nodes keep their marks through a purge, so the test says when they are gone. */
+    @Test
+    void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
+        FakeAgent former = cluster.replicasOf("s1").get(0);
+        FakeAgent target = cluster.primaryOf("s2");
+        target.next(OrderType.PURGE_SLOTS, Reaction.LOST);
+        Operation move = move();
+        cluster.runUntil(() -> !cluster.sent(SlotOrder.PurgeSlots.class).isEmpty(), 2000);
+        target.node().openSlots = List.of(new OpenSlotGroup(
+                OpenSlotGroup.Direction.IMPORTING, former.node().id(), SlotSet.parse("0-9")));
+        cluster.run(500);
+        cluster.makeClaimant(former, 0, -1);
+        cluster.redis().nodes().stream().filter(node -> node != former.node()).forEach(node -> {
+            cluster.redis().commands().forget(node, former.node().id());
+            cluster.redis().commands().forget(former.node(), node.id());
+        });
+        cluster.bus().report(former);
+        cluster.run(4000);
+
+        assertThat(former.node().isFenced()).isTrue();
+        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotOrder.PurgeSlots.class))
+                .as("the marks are taken away meanwhile")
+                .hasSize(2);
+
+        target.node().openSlots = List.of();
+        assertThat(cluster.runUntil(() -> former.node().slots().isEmpty(), 1000))
+                .isTrue();
+        cluster.run(60_000);
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
+    void aNodeThatIsForgottenAgainAndAgainDoesNotFillTheHistory() {
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent other = cluster.replicasOf("s2").get(0);
+        for (int i = 0; i < 5; i++) {
+            primary.node().known.remove(other.node().id());
+            cluster.bus().report(primary);
+            cluster.run(2000);
+        }
+
+        assertThat(cluster.effects(Effect.Note.class).filter(note -> note.code().equals("NODE_MISSING")))
+                .hasSize(1);
+    }
+
+    @Test
+    void aFormerPrimaryThatAllKeepForgettingGetsNoSwitchoverAndMovesNoSlots() {
+        FakeAgent former = cluster.primaryOf("s2");
+        former.next(OrderType.SET_SLOTS, Reaction.LOST);
+        Operation move = move();
+        crash(former);
+        cluster.start(former, false);
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+        cluster.run(3000);
+        // As right after an introduction.
+        cluster.primaryOf("s2").node().known.add(former.node().id());
+        cluster.bus().report(cluster.primaryOf("s2"));
+        cluster.run(1);
+        long asked = cluster.request(new PromotionRequest(
+                ElectionKind.SWITCHOVER,
+                "s2",
+                Optional.of(cluster.nodeOf(former).agent()),
+                2000));
+        cluster.run(100);
+        assertThat(cluster.answer(asked)).containsInstanceOf(Result.Refused.class);
+
+        cluster.crashTogether(List.of(
+                cluster.primaryOf("s2"),
+                cluster.replicasOf("s2").stream()
+                        .filter(other -> other != former)
+                        .findFirst()
+                        .orElseThrow()));
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s2") == former, 5000))
+                .isTrue();
+        cluster.run(1000);
+        Operation back = accepted(cluster, request(OperationKind.MOVE, "s1"));
+        assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.RUNNING);
+        cluster.run(Bans.MILLIS);
+        assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
+    void aRemovedNodeHasJoinedAgainOnlyWhenNobodyForgetsItAnyMore() {
+        String name = cluster.nodeOf(cluster.replicasOf("s2").get(0)).agent();
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name)));
+
+        Operation added = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", name));
+
+        assertThat(awaitEnd(cluster, added)).isEqualTo(OperationState.RUNNING);
+        cluster.run(Bans.MILLIS);
+        assertThat(awaitEnd(cluster, added)).isEqualTo(OperationState.DONE);
     }
 
     @Test
