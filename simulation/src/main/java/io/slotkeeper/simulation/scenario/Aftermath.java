@@ -1,9 +1,9 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.context.Bans;
 import static io.slotkeeper.simulation.cluster.Invariants.require;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;

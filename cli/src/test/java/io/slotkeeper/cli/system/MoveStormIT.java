@@ -1,0 +1,119 @@
+package io.slotkeeper.cli.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.cli.system.MigrationIT.Pair;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.check.SlotData;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Slots move back and forth between real servers while their hosts fail, one at a time and without a rest in between; all keys are compared
+ * after each. It finds what a server does by itself, of which the simulator knows nothing.
+ */
+class MoveStormIT {
+    private static final String ROUNDS = "slotkeeper.storm.rounds";
+    private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
+
+    /** After so long Valkey introduces itself to those that have forgotten it. */
+    private static final int NODE_TIMEOUT_MILLIS = 2000;
+
+    private enum Fault {
+        CRASH,
+        REBOOT,
+        REBOOT_OF_REPLICA,
+        FREEZE,
+        CRASH_WITH_LEADER,
+        SWITCHOVER
+    }
+
+    private final Random random = new Random();
+
+    @Test
+    void noKeyIsLost() {
+        int rounds = Integer.getInteger(ROUNDS, 0);
+        assumeTrue(rounds > 0, "a round takes a quarter of a minute; ask for some with -D" + ROUNDS);
+        List<Integer> everywhere =
+                IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
+        try (SystemCluster cluster =
+                        SystemCluster.start(SystemOptions.of("storm", 3, 1).withAgentsApart());
+                SlotData data = new SlotData(cluster.addresses())
+                        .fill("stays", everywhere, 2, 1)
+                        .fill("moves", MigrationIT.slots(), 5, 1)) {
+            for (int round = 1; round <= rounds; round++) {
+                Pair pair = MigrationIT.pair(cluster);
+                long id = MigrationIT.move(cluster, pair.to(), 0);
+                pass(random.nextInt(600));
+                Fault fault = any(List.of(Fault.values()));
+                String shard = any(List.of(pair.from(), pair.to()));
+                System.out.println("round " + round + ": " + fault + " in " + shard + " during " + pair);
+
+                strike(cluster, fault, shard);
+
+                cluster.heal();
+                Await.asserted(SystemCluster.START, () -> assertThat(
+                                cluster.rest().get("/v1/operations/" + id).toString())
+                        .contains("\"state\":\"done\""));
+                // Nodes may not know each other for a minute.
+                Await.asserted(
+                        SystemCluster.SOON.multipliedBy(2), () -> assertThat(data.differencesAt(cluster.addresses()))
+                                .isEmpty());
+            }
+        }
+    }
+
+    private void strike(SystemCluster cluster, Fault fault, String shard) {
+        String primary = cluster.primary(shard);
+        switch (fault) {
+            case CRASH -> crash(cluster, primary);
+            case REBOOT -> reboot(cluster, primary);
+            case REBOOT_OF_REPLICA -> reboot(cluster, cluster.replicas(shard).get(0));
+            case FREEZE -> freeze(cluster, primary);
+            case CRASH_WITH_LEADER -> {
+                cluster.coordinator().kill9();
+                cluster.restartCoordinator();
+                crash(cluster, primary);
+            }
+            case SWITCHOVER -> cluster.cli("switchover", shard);
+        }
+    }
+
+    private void crash(SystemCluster cluster, String node) {
+        cluster.server(node).kill9();
+        pass(any(DOWN_MILLIS));
+    }
+
+    /** The node is back long before its agent. */
+    private void reboot(SystemCluster cluster, String node) {
+        cluster.agent(node).kill9();
+        crash(cluster, node);
+        cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
+        try (RedisProbe probe = cluster.probe(node)) {
+            probe.command("CONFIG", "SET", "cluster-node-timeout", Integer.toString(NODE_TIMEOUT_MILLIS));
+        }
+        pass(2 * NODE_TIMEOUT_MILLIS);
+    }
+
+    private void freeze(SystemCluster cluster, String node) {
+        cluster.agent(node).freeze();
+        cluster.server(node).sigstop();
+        pass(any(DOWN_MILLIS));
+        cluster.server(node).sigcont();
+        cluster.agent(node).thaw();
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** How long a fault lasts is part of it. */
+    private static void pass(int millis) {
+        long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
+        Await.until(SystemCluster.SOON, () -> millis + " ms", () -> System.nanoTime() - end >= 0);
+    }
+}
