@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.protocol.KeysLeft;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -44,6 +44,7 @@ class SlotLanesIT {
     void aMarkThatOnlyTheReplicaHasIsClosedByItsPrimary() {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            awaitReplica(target);
             harness.redis.server(3).sigstop();
             assertThatThrownBy(() -> target.command(
                             "CLUSTER",
@@ -69,20 +70,25 @@ class SlotLanesIT {
     void copiesInManySlotsAreDeleted() {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            awaitReplica(target);
             harness.done(1, importing(harness, SLOTS));
-            harness.awaitView(1, NodeView::clusterOk);
             SLOTS.stream().forEach(slot -> {
                 target.command("ASKING");
                 target.command("SET", "{" + HashTags.forSlot(slot) + "}", "copy");
             });
 
-            Awaitility.await().until(() -> {
-                harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 100));
-                return target.dbSize() == 0;
-            });
-            assertThat((String) target.command("INFO", "commandstats"))
-                    .as("each slot was marked once, and closed once at most")
-                    .containsPattern("setslot:calls=(" + SLOTS.size() + "|" + 2 * SLOTS.size() + "),");
+            SlotOrder purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 100);
+            Awaitility.await()
+                    .until(() ->
+                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
+
+            assertThat(target.dbSize()).isZero();
+            // The primary counts a command twice that has waited for it.
+            try (RedisProbe replica = new RedisProbe(harness.redis.server(3).address())) {
+                assertThat((String) replica.command("INFO", "commandstats"))
+                        .as("each slot was marked once, and closed once")
+                        .contains("setslot:calls=" + 2 * SLOTS.size() + ",");
+            }
         }
     }
 
@@ -126,6 +132,11 @@ class SlotLanesIT {
         long before = Long.parseLong(target.info("total_connections_received"));
         harness.done(1, order);
         return Long.parseLong(target.info("total_connections_received")) - before;
+    }
+
+    /** Marks are passed on only to one that the primary calls online. */
+    private static void awaitReplica(RedisProbe primary) {
+        Awaitility.await().until(() -> primary.info("slave0").contains("state=online"));
     }
 
     private static int clients(RedisProbe node) {
