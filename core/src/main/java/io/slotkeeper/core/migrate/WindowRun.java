@@ -102,36 +102,12 @@ abstract class WindowRun {
      * besides deletes its keys, and they may be all that is left of the shard's.
      */
     final boolean isContested(Shard from, Shard to) {
-        if (isUnproven(from) || isUnproven(to) || isBanned(from.primary()) || isBanned(to.primary())) {
+        if (isUnproven(from) || isUnproven(to)) {
             return true;
         }
-        if (awaits(port.unboundedClaimant(from), "may claim the slots still, and could win them back")
-                || awaits(
-                        port.formerImporter(window.move()),
-                        "may have been importing slots, which Valkey would take by itself")) {
-            return true;
-        }
-        Optional<Shard> contested =
-                Stream.of(from, to).filter(port::isContested).findFirst();
-        contested.ifPresent(shard -> retrySoon("a node that is down, or was replaced, claims slots of shard "
-                + shard.id() + " with a config epoch that its primary has yet to pass"));
-        return contested.isPresent();
-    }
-
-    private boolean isBanned(Node primary) {
-        boolean banned = port.isBanned(primary);
-        if (banned) {
-            retrySoon("the other nodes keep forgetting " + primary.label() + " for up to a minute");
-        }
-        return banned;
-    }
-
-    /** Its removal would queue behind this operation. */
-    private boolean awaits(Optional<Node> former, String why) {
-        former.ifPresent(node -> retrySoon(node.label() + " " + why
-                + ": start it and its agent. If it never comes back, abort this operation and take it out with `slotkeeper remove-replica "
-                + node.agent() + "`"));
-        return former.isPresent();
+        Optional<String> obstacle = OwnerChange.obstacle(port, window.move(), from, to);
+        obstacle.ifPresent(this::retrySoon);
+        return obstacle.isPresent();
     }
 
     /** Whether a shard's primary may lack what another of its nodes holds; if so it is waited for. */
