@@ -116,7 +116,11 @@ class ScalingIT {
         assertThat(agents).hasSize(members);
         for (String agent : agents) {
             try (RedisProbe probe = cluster.probe(agent)) {
-                assertThat(probe.clusterNodes()).as("CLUSTER NODES of " + agent).hasSize(members);
+                // A handshake with a member is listed as one more node while it lasts.
+                assertThat(probe.clusterNodes())
+                        .filteredOn(node -> !node.flags().contains("handshake"))
+                        .as("CLUSTER NODES of " + agent)
+                        .hasSize(members);
             }
         }
     }
