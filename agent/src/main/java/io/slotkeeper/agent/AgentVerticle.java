@@ -14,6 +14,7 @@ import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ReplicaAcks;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.Lines;
@@ -43,6 +44,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private volatile NodeState lastState;
     private NodeWatch node;
     private DataWatch data;
+    private ReplicaAcks acks;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
     private OutsideTeller outside;
@@ -72,6 +74,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         options.serving().identity().ifPresent(own -> own.measure(registry));
         node = new NodeWatch(vertx, options, settings, this);
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
+        acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
         guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
@@ -123,6 +126,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         return guard.stop()
                 .eventually(channel::stop)
                 .eventually(gate::stop)
+                .eventually(acks::stop)
                 .eventually(node::stop)
                 .eventually(() -> health.map(HealthServer::stop).orElse(Future.succeededFuture()));
     }
@@ -139,6 +143,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         guard.stateRead();
         heartbeats.stateRead();
         executor.stateRead();
+        acks.stateRead(lastState);
     }
 
     @Override

@@ -18,8 +18,6 @@ import java.util.List;
  * before can be told, so that an agent that was restarted meanwhile restores it.
  */
 final class WriteFence {
-    private static final String LONGEST_LAG = "1";
-
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Guardian guardian;
@@ -69,10 +67,10 @@ final class WriteFence {
     /** Sets how many replicas a write needs, under the fence when there is one: that is never lifted by this. */
     Future<Outcome> require(Order.RequireReplicas order, Permit permit) {
         settings.requireReplicas(order.replicas());
-        settings.noteMaxLag(LONGEST_LAG);
+        settings.noteMaxLag(NodeSettings.STRICT_LAG);
         return node.runAndRead(List.of(
                         NodeRequests.configGet(NodeSettings.MAX_LAG),
-                        NodeRequests.configSet(NodeSettings.MAX_LAG, LONGEST_LAG),
+                        NodeRequests.configSet(NodeSettings.MAX_LAG, NodeSettings.STRICT_LAG),
                         set(guardian.isFenced() ? settings.fenced() : settings.unfenced())))
                 .map(replies -> {
                     NodeReply before = replies.get(0);

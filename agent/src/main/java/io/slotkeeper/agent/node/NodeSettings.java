@@ -16,6 +16,8 @@ public final class NodeSettings {
     public static final String MIN_REPLICAS = "min-replicas-to-write";
     /** Seconds since a replica was heard, after which it does not count as one. */
     public static final String MAX_LAG = "min-replicas-max-lag";
+    /** Its value under {@code write-safety strict}: the least that there is. */
+    public static final String STRICT_LAG = "1";
     /** How long a silent node counts as there, for the others. */
     public static final String NODE_TIMEOUT = "cluster-node-timeout";
     /** Seconds that a primary collects replicas before it feeds them a full copy. */
@@ -61,6 +63,11 @@ public final class NodeSettings {
         } else if (NUMBER.matcher(value).matches()) {
             maxLag = value;
         }
+    }
+
+    /** Whether a replica has to be heard in every second. */
+    boolean hasStrictLag() {
+        return maxLag.equals(STRICT_LAG);
     }
 
     /** What makes the node refuse writes. */

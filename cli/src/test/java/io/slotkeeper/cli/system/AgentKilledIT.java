@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -43,19 +42,6 @@ class AgentKilledIT implements PrintLogs.Source {
         }
     }
 
-    @BeforeEach
-    void heal() {
-        cluster.heal();
-        String primary = cluster.primary("s1");
-        Await.asserted(SystemCluster.SOON, () -> {
-            try (RedisProbe probe = cluster.probe(primary)) {
-                assertThat(probe.config("min-replicas-to-write"))
-                        .as("strictness of %s", primary)
-                        .isEqualTo("1");
-            }
-        });
-    }
-
     @Override
     public SystemCluster cluster() {
         return cluster;
@@ -65,7 +51,8 @@ class AgentKilledIT implements PrintLogs.Source {
     void theAgentIsKilledJustBeforeItsHostIsCutOff() {
         try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1").inside("s1")) {
             String former = watch.primary("s1");
-            cluster.agent(former).terminateForcibly();
+            Await.until(
+                    SystemCluster.START, () -> "a strict primary without its agent", () -> killAgentOfStrict(former));
             long fault = cluster.network().cut(cluster.host(former));
             Duration writable = watch.awaitHeirWritable("s1", fault);
             FaultFigures.add("agent killed, then cut off: writable outside", writable, WRITABLE);
@@ -79,5 +66,19 @@ class AgentKilledIT implements PrintLogs.Source {
             watch.secondPrimaryAllowed("s1", fault, last);
             watch.judge();
         }
+    }
+
+    /** The leader may let the primary go on alone until the last moment: on a busy machine a replica can be late. */
+    private static boolean killAgentOfStrict(String primary) {
+        cluster.heal();
+        try (RedisProbe probe = cluster.probe(primary)) {
+            Await.until(SystemCluster.SOON, () -> "strictness of " + primary, () -> isStrict(probe));
+            cluster.agent(primary).kill9();
+            return isStrict(probe);
+        }
+    }
+
+    private static boolean isStrict(RedisProbe node) {
+        return node.config("min-replicas-to-write").equals("1");
     }
 }
