@@ -16,6 +16,7 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAcks;
 import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.agent.slots.FencedImports;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -45,6 +46,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private NodeWatch node;
     private DataWatch data;
     private ReplicaAcks acks;
+    private FencedImports imports;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
     private OutsideTeller outside;
@@ -75,6 +77,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         node = new NodeWatch(vertx, options, settings, this);
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
         acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
+        imports = new FencedImports(node);
         guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
@@ -144,6 +147,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         heartbeats.stateRead();
         executor.stateRead();
         acks.stateRead(lastState);
+        imports.stateRead(lastState);
     }
 
     @Override

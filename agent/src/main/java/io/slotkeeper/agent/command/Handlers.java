@@ -53,6 +53,7 @@ final class Handlers {
             OrderType.CLOSE_SLOTS,
             OrderType.RELEASE,
             OrderType.RETIRE,
+            OrderType.DISCLAIM,
             OrderType.FORGET);
 
     private final Map<OrderType, OrderHandler<Order>> handlers = new EnumMap<>(OrderType.class);
@@ -134,6 +135,7 @@ final class Handlers {
                 .map(own -> Outcome.doneWith(own.toText())));
         on(OrderType.FORGET, Order.Forget.class, forget);
         on(OrderType.RETIRE, Order.Retire.class, new RetireHandler(node));
+        on(OrderType.DISCLAIM, Order.Disclaim.class, new DisclaimHandler(node));
         on(OrderType.DRILL, Order.Drill.class, new DrillHandler(vertx, options.name(), options.drills(), node));
         on(OrderType.LOOK, Order.Look.class, new LookHandler(visitor));
     }

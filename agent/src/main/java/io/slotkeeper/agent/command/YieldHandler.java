@@ -11,8 +11,6 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
-import io.vertx.redis.client.Request;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -68,12 +66,8 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
                 : Future.succeededFuture(Outcome.DONE.read());
     }
 
-    /** In one step: a successor that loses all slots to a claim becomes a replica with its keys, one that loses some deletes theirs. */
     private Future<Outcome> giveUpSlots(NodeView before) {
-        List<Request> requests = new ArrayList<>(SlotCommands.inParts("DELSLOTS", before.slots()));
-        requests.add(0, NodeRequests.of("MULTI"));
-        requests.add(NodeRequests.of("EXEC"));
-        return node.runAndRead(requests)
+        return node.runAndRead(SlotCommands.unassign(before.slots()))
                 .map(replies -> left(view -> view.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
     }
 

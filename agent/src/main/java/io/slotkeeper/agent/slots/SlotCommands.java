@@ -102,6 +102,17 @@ public final class SlotCommands {
         return requests;
     }
 
+    /**
+     * What makes slots nobody's for this node alone, and ends their import; keys stay. In one step: a successor that loses all slots to a claim
+     * becomes a replica with its keys, one that loses some deletes theirs.
+     */
+    public static List<Request> unassign(SlotSet slots) {
+        List<Request> requests = new ArrayList<>(inParts("DELSLOTS", slots));
+        requests.add(0, NodeRequests.of("MULTI"));
+        requests.add(NodeRequests.of("EXEC"));
+        return requests;
+    }
+
     /** The keys that the answer to {@link #keys} names; none when it is an error. */
     static List<Buffer> names(NodeReply reply) {
         List<Buffer> names = new ArrayList<>();

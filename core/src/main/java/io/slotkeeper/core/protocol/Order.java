@@ -25,6 +25,7 @@ public sealed interface Order
                 Order.Look,
                 Order.Forget,
                 Order.Survey,
+                Order.Disclaim,
                 Order.Release,
                 Order.Retire,
                 Order.Report,
@@ -229,6 +230,17 @@ public sealed interface Order
      * primary that owns slots or holds keys.
      */
     record Retire() implements Order {}
+
+    /**
+     * Give up all slots, own and imported, and keep the keys: for a node that was taken out and comes back with a claim that would win.
+     *
+     * @param members refused by a node that knows none of them: it may serve another cluster by now
+     */
+    record Disclaim(List<NodeId> members) implements Order {
+        public Disclaim {
+            members = List.copyOf(members);
+        }
+    }
 
     /** Probe the node and reply with a fresh report. Also keeps the path warm that a promotion takes. */
     record Report() implements Order {}

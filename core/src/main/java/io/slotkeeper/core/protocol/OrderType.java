@@ -44,7 +44,8 @@ public enum OrderType {
     SETTLE_SLOTS(SlotOrder.SettleSlots.class),
     RESTORE_KEYS(SlotOrder.RestoreKeys.class),
     DECLARE(Order.Declare.class),
-    DISCLOSE(Order.Disclose.class);
+    DISCLOSE(Order.Disclose.class),
+    DISCLAIM(Order.Disclaim.class);
 
     private static final Map<Class<?>, OrderType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.order, Function.identity()));

@@ -189,7 +189,8 @@ class GoldenFilesTest {
                 new SlotOrder.TakeSlots(SlotSet.parse("0-5460")),
                 new Order.Drill(DrillFault.HANG, "run1", 5000, true),
                 new Order.Declare(new Declared(3, new TreeMap<>(Map.of("setting:maxclients", "5000"))), true),
-                new Order.Disclose());
+                new Order.Disclose(),
+                new Order.Disclaim(List.of(id(1), id(2))));
     }
 
     static Stream<Golden> all() {

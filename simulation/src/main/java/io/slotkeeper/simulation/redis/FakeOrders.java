@@ -62,6 +62,10 @@ public final class FakeOrders {
             case CLOSE_SLOTS -> close((SlotOrder.CloseSlots) order, node, redis);
             case FORGET -> done(() -> forget((Order.Forget) order, node, redis));
             case RETIRE -> retire(node);
+            case DISCLAIM ->
+                ((Order.Disclaim) order).members().stream().anyMatch(node.known::contains)
+                        ? done(() -> node.own(SlotSet.empty()))
+                        : Result.FAILED;
             case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS ->
                 throw new IllegalArgumentException("agents carry " + order + " out by themselves");
         };

@@ -23,6 +23,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,25 @@ class ValkeyScenarioTest {
                 .isEqualTo(OperationState.DONE);
 
         assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
+    }
+
+    /** As after it has taken the slots that it had marked; nobody hears of that before it introduces itself. */
+    @Test
+    void aRemovedNodeThatComesBackWithTheHighestEpochGivesUpItsSlots() {
+        FakeAgent former = cluster.primaryOf("s2");
+        String name = cluster.nodeOf(former).agent();
+        crash(former);
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name)));
+        FakeNode successor = cluster.primaryOf("s2").node();
+        SlotSet slots = successor.slots();
+
+        former.node().configEpoch = successor.configEpoch + 10;
+        cluster.start(former, false);
+        cluster.run(5000);
+
+        assertThat(former.node().slots()).isEqualTo(SlotSet.empty());
+        assertThat(cluster.sent(Order.Disclaim.class)).hasSize(1);
+        assertThat(successor.slots()).isEqualTo(slots);
     }
 
     /** The simulator's nodes keep their marks through a purge, so the test says when they are gone. */

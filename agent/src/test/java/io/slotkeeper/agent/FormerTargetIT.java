@@ -1,0 +1,74 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What keeps a former primary of Valkey from winning slots. Node 1 owns slot 8 and imports slot 7, with a key in each; node 3 follows it. */
+class FormerTargetIT {
+    private static final SlotSet OWN = SlotSet.parse("8");
+
+    private AgentHarness harness;
+
+    @BeforeEach
+    void form() {
+        harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness.done(0, new SlotOrder.SwitchSlots(OWN, harness.endpoint(1), false));
+        harness.awaitView(1, view -> view.clusterOk() && !view.fenced());
+        try (RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            target.command("SET", "{" + HashTags.forSlot(8) + "}", "own");
+            target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", harness.id(0).hex());
+            target.command("ASKING");
+            target.command("SET", "{" + HashTags.forSlot(7) + "}", "copied");
+        }
+        harness.awaitView(1, view -> view.keys() == 2 && !isUnmarked(view));
+    }
+
+    @AfterEach
+    void end() {
+        if (harness != null) {
+            harness.close();
+        }
+    }
+
+    @Test
+    void oneThatStaysFencedStopsImportingWithoutItsReplica() {
+        harness.redis.server(3).sigstop();
+        harness.granting = false;
+        harness.done(1, new Order.Fence());
+
+        NodeView after = harness.awaitView(1, FormerTargetIT::isUnmarked);
+
+        assertThat(after.slots()).isEqualTo(OWN);
+        assertThat(after.keys()).isEqualTo(2);
+    }
+
+    @Test
+    void oneThatWasTakenOutGivesUpSlotsAndMarksForItsOwnClusterOnly() {
+        Order ofAnother = new Order.Disclaim(List.of(new NodeId("f".repeat(40))));
+        assertThat(harness.order(1, ofAnother).result()).isEqualTo(Result.FAILED);
+        assertThat(harness.view(1).slots()).isEqualTo(OWN);
+
+        harness.done(1, new Order.Disclaim(List.of(harness.id(0))));
+        harness.done(1, new Order.Disclaim(List.of(harness.id(0))));
+
+        NodeView after = harness.awaitView(1, view -> view.slots().isEmpty() && isUnmarked(view));
+        assertThat(after.keys()).isEqualTo(2);
+    }
+
+    private static boolean isUnmarked(NodeView view) {
+        return view.looseEnds().open().isEmpty();
+    }
+}
