@@ -280,6 +280,7 @@ class AgentIT {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
             harness.awaitView(0, view -> true);
             harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+            harness.awaitView(0, NodeView::clusterOk);
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 String before = probe.config("min-replicas-to-write");
                 assertThat(harness.done(0, new Order.Fence())

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the node the owner of slots that nobody owns. */
+/** Makes the node the owner of slots that nobody owns; it accepts writes soon afterwards. */
 final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
 
     private final NodeWatch node;

@@ -77,7 +77,7 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
         if (isNewOwner()) {
             vertx.setTimer(HANDSHAKES_MILLIS, over -> repeat(requests, permit));
         }
-        return (joins() ? shortRejoin.runAhead(requests) : node.run(requests)).map(Outcome::ofReplies);
+        return (joins() ? shortRejoin.run(requests) : node.run(requests)).map(Outcome::ofReplies);
     }
 
     /** Not when a later decision has come meanwhile: the node may be a former primary by now, which is introduced to nobody. */

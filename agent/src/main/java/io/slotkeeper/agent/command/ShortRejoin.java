@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * Spares a primary the pause that Redis puts before its first write. One that was in a minority, as every node without slots is, refuses
  * writes for as long as its node timeout, but for 5 s at most (Redis' {@code clusterUpdateState}). A short node timeout does no harm
- * meanwhile: the node knows nobody whom it could take for failed, or has no slots and so no say in it, or has just taken over from a primary that
+ * meanwhile: the cluster is being formed and has no clients, or the node has no slots and so no say in who has failed, or it has just taken over from a primary that
  * is lost, and is one voice among the others. It is set back at once.
  */
 final class ShortRejoin {
@@ -38,46 +38,37 @@ final class ShortRejoin {
         this.settings = settings;
     }
 
-    /** Runs the requests and waits until the node accepts writes, or the time is over; completes with their replies. */
-    Future<List<NodeReply>> run(List<Request> requests) {
-        return begin(requests).compose(begun -> begun.over().map(begun.replies()));
-    }
-
     /** Runs the requests and completes with their replies; the node accepts writes soon afterwards. */
-    Future<List<NodeReply>> runAhead(List<Request> requests) {
-        return begin(requests).map(Begun::replies);
+    Future<List<NodeReply>> run(List<Request> requests) {
+        if (shortened) {
+            return node.run(requests);
+        }
+        shortened = true;
+        List<Request> all = new ArrayList<>();
+        all.add(NodeRequests.configGet(NodeSettings.NODE_TIMEOUT));
+        all.add(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, SHORT_MILLIS));
+        all.addAll(requests);
+        return node.run(all).onFailure(lost -> shortened = false).map(replies -> {
+            restoreOnceWritable(replies.get(0).element(1).text());
+            return replies.subList(2, replies.size());
+        });
     }
 
     /** For a node that has just become a primary, after its cluster was in a minority: it accepts writes soon. */
     void hasten() {
         if (!shortened) {
-            begin(List.of());
+            run(List.of());
         }
     }
 
-    /** Replies, and when the node timeout is what it was. */
-    private record Begun(List<NodeReply> replies, Future<?> over) {}
-
-    private Future<Begun> begin(List<Request> requests) {
-        if (shortened) {
-            return node.run(requests).map(replies -> new Begun(replies, Future.succeededFuture()));
-        }
-        shortened = true;
-        List<Request> all = new ArrayList<>();
-        all.add(NodeRequests.of("CONFIG", "GET", NodeSettings.NODE_TIMEOUT));
-        all.add(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, SHORT_MILLIS));
-        all.addAll(requests);
-        return node.run(all).onFailure(lost -> shortened = false).map(replies -> {
-            String former = replies.get(0).element(1).text();
-            settings.nodeTimeout(Optional.of(former));
-            Future<?> over = awaitWritable(System.nanoTime())
-                    .transform(waited -> node.run(List.of(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, former))))
-                    .onComplete(restored -> {
-                        shortened = false;
-                        settings.nodeTimeout(Optional.empty());
-                    });
-            return new Begun(replies.subList(2, replies.size()), over);
-        });
+    private void restoreOnceWritable(String former) {
+        settings.nodeTimeout(Optional.of(former));
+        awaitWritable(System.nanoTime())
+                .transform(waited -> node.run(List.of(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, former))))
+                .onComplete(restored -> {
+                    shortened = false;
+                    settings.nodeTimeout(Optional.empty());
+                });
     }
 
     private Future<Void> awaitWritable(long since) {

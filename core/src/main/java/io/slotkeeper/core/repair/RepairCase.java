@@ -77,7 +77,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /**
      * A primary takes its first slots alone: among others it would have to wait for 5 s before it accepts writes. So nobody
-     * meets anybody before all of them have theirs.
+     * meets anybody before all of them have theirs. The shorter wait that remains passes while they shake hands.
      */
     boolean mayMeet() {
         return context.state().map().shards().stream()
@@ -85,7 +85,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                         other.state() == ShardState.FORMING && !other.slots().isEmpty())
                 .allMatch(other -> context.sight(other.primary())
                         .view()
-                        .filter(v -> v.clusterOk() && v.slots().equals(other.slots()))
+                        .filter(v -> v.slots().equals(other.slots()))
                         .isPresent());
     }
 

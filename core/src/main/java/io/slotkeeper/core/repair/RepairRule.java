@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  *               that of a former primary, which would win: that
  *               primary; or others, if it is the highest it can know
  * MEET          it knows fewer nodes than the map names, and every         meet all of them, but
- *               primary that is still forming serves its slots           such a former primary
+ *               primary that is still forming owns its slots             such a former primary
  * REINTRODUCE   it has no connection to nodes whose agents say that    meet those where they are now
  *               they are up, for a while
  * TAKE_SLOTS    the primary of the map lacks slots that were given to    take them
