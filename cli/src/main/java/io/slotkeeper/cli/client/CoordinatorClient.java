@@ -11,11 +11,14 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
 
 /**
  * Asks the coordinators over REST, one after the other until one answers. Reads are tried at every one. A change is
@@ -39,7 +42,7 @@ public final class CoordinatorClient {
 
     /** The same, for coordinators that want a token or speak TLS. */
     public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
-        this(coordinators, access, connections(access));
+        this(coordinators, access, connections(coordinators, access));
     }
 
     private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http) {
@@ -48,11 +51,25 @@ public final class CoordinatorClient {
         this.http = http;
     }
 
-    private static HttpClient connections(ClientAccess access) {
+    private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
         HttpClient.Builder http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+        if (coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()))) {
+            return http.sslContext(unusable())
+                    .sslParameters(new SSLParameters())
+                    .build();
+        }
         access.trust().ifPresent(http::sslContext);
         return http.build();
+    }
+
+    /** Never initialised, so it makes no connection. The default one reads all authorities of the system first. */
+    private static SSLContext unusable() {
+        try {
+            return SSLContext.getInstance("TLS");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no TLS", e);
+        }
     }
 
     /** One client for each coordinator, which asks no other. */
