@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.check.SlotData;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class BackupIT {
                         () -> saving.isDone()
                                 || (Files.exists(backup.resolve("s1.rdb"))
                                         && Files.size(backup.resolve("s1.rdb")) > 1_000_000));
-                cluster.server(cluster.replicas("s1").get(0)).kill9();
+                killWithItsChild(cluster.server(cluster.replicas("s1").get(0)));
                 CommandResult saved = saving.join();
                 assertThat(saved.code()).as(saved.toString()).isZero();
                 assertThat(saved.err()).contains("Shard s1 begins again", "Saved 3 shards");
@@ -163,5 +164,13 @@ class BackupIT {
             // Others who share the cluster find it as it was.
             assertThat(cluster.cli("move", "--slots=0-5000", "--to=s1").code()).isZero();
         }
+    }
+
+    /** The child of Redis 8 sends the dump by itself, and would go on. */
+    private static void killWithItsChild(RedisServer server) {
+        List<ProcessHandle> children =
+                ProcessHandle.of(server.pid()).orElseThrow().children().toList();
+        server.kill9();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 }
