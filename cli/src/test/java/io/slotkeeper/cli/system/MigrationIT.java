@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @OnSharedCluster
 class MigrationIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
+    /** Of clients that run while JVMs start again; those of an undisturbed move ask as fast as they can. */
+    private static final Duration PACE = Duration.ofNanos(500_000);
+
     private static final int SLOTS = 300;
     private static final int KEYS_PER_SLOT = 5;
     private static final int FIRST = 100;
@@ -112,7 +115,7 @@ class MigrationIT {
         empty(cluster, pair.from());
         try (SlotData data = new SlotData(cluster.addresses()).fill("k", slots(), KEYS_PER_SLOT, seed);
                 CheckingClient client =
-                        new CheckingClient(cluster.addresses(), Login.NONE).start(2, slots(), 300, seed)) {
+                        new CheckingClient(cluster.addresses(), Login.NONE, PACE).start(2, slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = move(cluster, pair.to(), KEYS_PER_SECOND);
             int millis = new Random(seed).nextInt(LASTS_MILLIS * 2 / 3);

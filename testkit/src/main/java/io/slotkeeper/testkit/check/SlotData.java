@@ -3,19 +3,25 @@ package io.slotkeeper.testkit.check;
 import io.slotkeeper.testkit.HashTags;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import redis.clients.jedis.ClusterCommandObjects;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.CommandObjects;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.UnifiedJedis;
 
@@ -29,6 +35,10 @@ public final class SlotData implements AutoCloseable {
 
     private static final long EXPIRY_SECONDS = 100_000;
     private static final int KINDS = 7;
+    /** Few enough that their times to live are told at about one moment. */
+    private static final int READ_TOGETHER = 250;
+
+    private static final CommandObjects COMMANDS = new ClusterCommandObjects(RedisProtocol.RESP3);
 
     private final UnifiedJedis cluster;
     private final Map<String, Held> written = new LinkedHashMap<>();
@@ -72,29 +82,33 @@ public final class SlotData implements AutoCloseable {
     /** Writes keys of all types, of which every third expires in a day. */
     public SlotData fill(String prefix, List<Integer> slots, int perSlot, long seed) {
         Random random = new Random(seed);
+        List<String> keys = new ArrayList<>();
+        List<CommandObject<?>> writes = new ArrayList<>();
         for (int slot : slots) {
             for (int i = 0; i < perSlot; i++) {
                 String key = prefix + i + "{" + HashTags.forSlot(slot) + "}";
-                write(key, Math.floorMod(slot + i, KINDS), random);
+                keys.add(key);
+                writes.add(write(key, Math.floorMod(slot + i, KINDS), random));
                 if ((slot + i) % 3 == 0) {
-                    cluster.expire(key, EXPIRY_SECONDS);
+                    writes.add(COMMANDS.expire(key, EXPIRY_SECONDS));
                 }
-                written.put(key, read(cluster, key));
             }
         }
+        Batches.run(cluster, writes);
+        written.putAll(read(cluster, keys));
         return this;
     }
 
-    private void write(String key, int kind, Random random) {
-        switch (kind) {
-            case 0 -> cluster.set(key, text(random, 32));
-            case 1 -> cluster.set(key.getBytes(StandardCharsets.UTF_8), bytes(random, 2_000));
-            case 2 -> cluster.rpush(key, text(random, 10), text(random, 100), "3");
-            case 3 -> cluster.sadd(key, text(random, 8), text(random, 9), "x");
-            case 4 -> cluster.zadd(key, Map.of("a", random.nextDouble(), "b", 2.0));
-            case 5 -> cluster.hset(key, fields(random));
-            default -> cluster.xadd(key, StreamEntryID.NEW_ENTRY, Map.of("f", text(random, 20)));
-        }
+    private static CommandObject<?> write(String key, int kind, Random random) {
+        return switch (kind) {
+            case 0 -> COMMANDS.set(key, text(random, 32));
+            case 1 -> COMMANDS.set(key.getBytes(StandardCharsets.UTF_8), bytes(random, 2_000));
+            case 2 -> COMMANDS.rpush(key, text(random, 10), text(random, 100), "3");
+            case 3 -> COMMANDS.sadd(key, text(random, 8), text(random, 9), "x");
+            case 4 -> COMMANDS.zadd(key, Map.of("a", random.nextDouble(), "b", 2.0));
+            case 5 -> COMMANDS.hset(key, fields(random));
+            default -> COMMANDS.xadd(key, StreamEntryID.NEW_ENTRY, Map.of("f", text(random, 20)));
+        };
     }
 
     private static Map<String, String> fields(Random random) {
@@ -129,8 +143,9 @@ public final class SlotData implements AutoCloseable {
 
     private List<String> differences(UnifiedJedis from) {
         List<String> differences = new ArrayList<>();
+        Map<String, Held> found = read(from, List.copyOf(written.keySet()));
         written.forEach((key, before) -> {
-            Held after = read(from, key);
+            Held after = found.get(key);
             if (!before.sameAs(after)) {
                 differences.add(key + ": was " + before + ", is " + after);
             }
@@ -143,27 +158,55 @@ public final class SlotData implements AutoCloseable {
         return written.size();
     }
 
-    private static Held read(UnifiedJedis cluster, String key) {
-        String type = cluster.type(key);
-        String value =
-                switch (type) {
-                    case "string" -> Arrays.toString(cluster.get(key.getBytes(StandardCharsets.UTF_8)));
-                    case "list" -> cluster.lrange(key, 0, -1).toString();
-                    case "set" -> new TreeSet<>(cluster.smembers(key)).toString();
-                    case "zset" -> cluster.zrangeWithScores(key, 0, -1).toString();
-                    case "hash" -> new TreeMap<>(cluster.hgetAll(key)).toString();
-                    case "stream" ->
-                        cluster.xrange(key, (StreamEntryID) null, null).toString();
-                    default -> "";
-                };
-        long left = cluster.pttl(key);
-        return new Held(type, value, left < 0 ? left : System.currentTimeMillis() + left);
+    private static Map<String, Held> read(UnifiedJedis from, List<String> all) {
+        Map<String, Held> found = new LinkedHashMap<>();
+        for (int first = 0; first < all.size(); first += READ_TOGETHER) {
+            List<String> keys = all.subList(first, Math.min(all.size(), first + READ_TOGETHER));
+            List<Object> types =
+                    Batches.run(from, keys.stream().map(COMMANDS::type).toList());
+            List<Object> values = Batches.run(
+                    from,
+                    IntStream.range(0, keys.size())
+                            .mapToObj(i -> readValue(keys.get(i), (String) types.get(i)))
+                            .toList());
+            List<Object> times =
+                    Batches.run(from, keys.stream().map(COMMANDS::pttl).toList());
+            long now = System.currentTimeMillis();
+            for (int i = 0; i < keys.size(); i++) {
+                long left = (Long) times.get(i);
+                found.put(
+                        keys.get(i),
+                        new Held((String) types.get(i), ordered(values.get(i)), left < 0 ? left : now + left));
+            }
+        }
+        return found;
+    }
+
+    private static CommandObject<?> readValue(String key, String type) {
+        return switch (type) {
+            case "list" -> COMMANDS.lrange(key, 0, -1);
+            case "set" -> COMMANDS.smembers(key);
+            case "zset" -> COMMANDS.zrangeWithScores(key, 0, -1);
+            case "hash" -> COMMANDS.hgetAll(key);
+            case "stream" -> COMMANDS.xrange(key, (StreamEntryID) null, null);
+            default -> COMMANDS.get(key.getBytes(StandardCharsets.UTF_8));
+        };
+    }
+
+    private static String ordered(Object value) {
+        if (value instanceof byte[] bytes) {
+            return Base64.getEncoder().encodeToString(bytes);
+        }
+        if (value instanceof Set<?> members) {
+            return new TreeSet<>(members).toString();
+        }
+        return value instanceof Map<?, ?> fields ? new TreeMap<>(fields).toString() : Objects.toString(value, "");
     }
 
     /** Removes all keys again and closes the connections. */
     @Override
     public void close() {
-        written.keySet().forEach(cluster::del);
+        Batches.run(cluster, written.keySet().stream().map(COMMANDS::del).toList());
         cluster.close();
     }
 }
