@@ -48,7 +48,8 @@
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
     <!-- With its own limits for inlining it takes two fifths of their processor time. -->
     <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
-    <tests.jvm>${tests.compiler} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
+    <tests.stacks/>
+    <tests.jvm>${tests.compiler} ${tests.stacks} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -602,6 +603,20 @@
   </build>
 
   <profiles>
+    <!-- As in the launcher: a call in the interpreter takes half the time. JVMs of other machines refuse the value. -->
+    <profile>
+      <id>small-stacks</id>
+      <activation>
+        <jdk>[17,26)</jdk>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <tests.stacks>-XX:StackShadowPages=10</tests.stacks>
+      </properties>
+    </profile>
     <!-- Tests of the whole, for a quiet machine: with 1 s leases two busy cores still cause errors now and then while pods are rolled. -->
     <profile>
       <id>e2e</id>

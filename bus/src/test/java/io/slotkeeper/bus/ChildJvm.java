@@ -1,13 +1,12 @@
 package io.slotkeeper.bus;
 
+import io.slotkeeper.testkit.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,17 +22,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     static ChildJvm start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:CompileThresholdScaling=4",
-                "-XX:+UseSerialGC",
-                "-XX:MetaspaceSize=96m",
-                "-Dio.netty.jfr.enabled=false",
-                "-cp",
-                System.getProperty("java.class.path"),
-                BusProcess.class.getName()));
-        command.addAll(List.of(arguments));
+        List<String> command = JavaCommand.likeThis(BusProcess.class, arguments);
         ChildJvm child = new ChildJvm(
                 new ProcessBuilder(command).redirectErrorStream(true).start());
         Thread reader = new Thread(child::read, "output-of-" + arguments[1]);

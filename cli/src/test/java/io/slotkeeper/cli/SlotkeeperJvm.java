@@ -1,5 +1,6 @@
 package io.slotkeeper.cli;
 
+import io.slotkeeper.testkit.JavaCommand;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.File;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -89,8 +89,7 @@ public final class SlotkeeperJvm {
     }
 
     private static List<String> java(List<String> options) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = JavaCommand.begin();
         command.addAll(OPTIONS);
         command.addAll(FEW_PARTITIONS);
         command.addAll(options);

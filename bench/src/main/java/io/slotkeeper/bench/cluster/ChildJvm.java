@@ -50,9 +50,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         Optional<ServerClassPath> server = Stream.of(ServerClassPath.values())
                 .filter(each -> each.name().equalsIgnoreCase(args.get(0)))
                 .findFirst();
-        if (server.isPresent()) {
-            command.addAll(LauncherOptions.ofThisMachine());
-        }
+        command.addAll(LauncherOptions.ofThisMachine());
         command.addAll(
                 List.of("-cp", server.map(own -> own.of(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
         command.addAll(args);

@@ -49,7 +49,7 @@ final class LauncherOptions {
     static final List<String> EAGER_COMPILER =
             List.of("-XX:Tier3LoadFeedback=100000", "-XX:TieredCompileTaskTimeout=60000");
 
-    /** For agents and coordinators on Linux x86_64, up to {@link #SMALL_STACKS_UNTIL}. */
+    /** On Linux x86_64, up to {@link #SMALL_STACKS_UNTIL}. */
     static final String SMALL_STACKS = "-XX:StackShadowPages=10";
 
     static final int SMALL_STACKS_UNTIL = 25;
@@ -70,7 +70,7 @@ final class LauncherOptions {
 
     private LauncherOptions() {}
 
-    /** What an agent or a coordinator gets on this machine besides. */
+    /** What every server gets on this machine besides. */
     static List<String> ofThisMachine() {
         boolean tried = Runtime.version().feature() <= SMALL_STACKS_UNTIL
                 && System.getProperty("os.name").equals("Linux")

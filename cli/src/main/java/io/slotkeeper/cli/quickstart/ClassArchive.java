@@ -2,11 +2,13 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.testkit.JavaCommand;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,14 +27,15 @@ final class ClassArchive {
         this.unfinished = beside(file, ".new");
         Files.deleteIfExists(unfinished);
         Files.write(list(file), classes.lines());
-        this.writer = ProcessReaper.start(new ProcessBuilder(
-                        java(),
-                        "-XX:+UseSerialGC",
-                        "-Xshare:dump",
-                        "-XX:SharedClassListFile=" + list(file),
-                        "-XX:SharedArchiveFile=" + unfinished,
-                        "-cp",
-                        classPath)
+        List<String> command = JavaCommand.begin();
+        command.addAll(List.of(
+                "-XX:+UseSerialGC",
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + list(file),
+                "-XX:SharedArchiveFile=" + unfinished,
+                "-cp",
+                classPath));
+        this.writer = ProcessReaper.start(new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD));
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.JavaCommand;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -26,13 +27,10 @@ class KilledProcessIT {
 
     /** Runs until {@code count} more records are acknowledged, kills the process, reads what it said until then. */
     private long run(int port, long before, int count) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ProposingProcess.class.getName(),
+        Process process = new ProcessBuilder(JavaCommand.likeThis(
+                        ProposingProcess.class,
                         Integer.toString(port),
-                        directory.resolve("data").toString())
+                        directory.resolve("data").toString()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader lines =
