@@ -18,6 +18,7 @@ class IntroductionIT {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2);
                 RedisProbe met = new RedisProbe(harness.redis.server(1).address())) {
             harness.awaitView(0, view -> true);
+            harness.awaitView(1, view -> true);
             harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
 
             harness.done(0, new Order.Meet(List.of(harness.endpoint(1))));
