@@ -40,6 +40,8 @@
     <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
     <!-- What all may use; libraries for applications override it, for nothing of Hazelcast may come along with them. -->
     <layer.shared>io.slotkeeper:slotkeeper-bus</layer.shared>
+    <!-- What a module is built after, without seeing any of its classes. -->
+    <layer.after>io.slotkeeper:slotkeeper-core</layer.after>
     <!-- Integration tests of so many classes at a time: more where they mostly wait, one where they need the whole machine. -->
     <it.forks>1</it.forks>
     <!-- The same for all other tests. -->
@@ -509,6 +511,8 @@
                   <ignoredUnusedDeclaredDependency>org.junit.platform:junit-platform-suite</ignoredUnusedDeclaredDependency>
                 <ignoredUnusedDeclaredDependency>net.jqwik:jqwik</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.openjdk.jmh:jmh-generator-annprocess</ignoredUnusedDeclaredDependency>
+                  <!-- Only orders the build. -->
+                  <ignoredUnusedDeclaredDependency>io.slotkeeper:slotkeeper-bus:pom</ignoredUnusedDeclaredDependency>
                   <!-- Used through the testkit's Browser. -->
                   <ignoredUnusedDeclaredDependency>org.seleniumhq.selenium:*</ignoredUnusedDeclaredDependency>
                   <!-- Found through SLF4J's service loader. -->
@@ -554,6 +558,7 @@
                     <includes>
                       <include>${layer.shared}</include>
                       <include>${layer.may-use}</include>
+                      <include>${layer.after}</include>
                       <include>io.slotkeeper:slotkeeper-testkit:*:*:test</include>
                     </includes>
                     <message>Layer violation: agent, coordinator and client know core, never each other (CONTRIBUTING.md, "Layers").</message>

@@ -13,6 +13,7 @@
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-testkit</layer.shared>
+    <layer.after>io.slotkeeper:slotkeeper-bus:*:pom:test</layer.after>
     <tests.compiler>${tests.optimising-compiler}</tests.compiler>
   </properties>
 
@@ -43,6 +44,20 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Brings no class, only a place in the build behind agent and coordinator: these tests then use the core that is idle while cli is compiled. -->
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-bus</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
