@@ -14,9 +14,10 @@ import java.util.Optional;
 
 /**
  * Spares a primary the pause that Redis puts before its first write. One that was in a minority, as every node without slots is, refuses
- * writes for as long as its node timeout, but for 5 s at most (Redis' {@code clusterUpdateState}). A short node timeout does no harm
+ * writes for as long as its node timeout, but for 5 s at most (Redis' {@code clusterUpdateState}). A short node timeout does little harm
  * meanwhile: the cluster is being formed and has no clients, or the node has no slots and so no say in who has failed, or it has just taken over from a primary that
- * is lost, and is one voice among the others. It is set back at once.
+ * is lost, and is one voice among the others. It is set back at once. A new primary that stands still for half a second in that time may be flagged as
+ * failed for two usual node timeouts; nobody is promoted for that.
  */
 final class ShortRejoin {
     /** The shortest pause that Redis makes. */
