@@ -39,7 +39,7 @@ final class LauncherOptions {
     static final List<String> QUICKSTART = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "-XX:CICompilerCount=1",
+            "-XX:CICompilerCount=3",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
             "-Xmn32m",
