@@ -45,6 +45,9 @@ final class FailoverRounds {
 
     private static final long MAX_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    /** The writers keep the time. Looking for it takes a processor from the failover, for 9 ms at the first kill of the first contender. */
+    private static final long UNWATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final MeasuredCluster cluster;
     private final LoadShape shape;
     private final int kills;
@@ -115,6 +118,7 @@ final class FailoverRounds {
         SlotOwner target =
                 SlotOwner.of(SlotOwner.slotOfShard(kill % shape.shards(), shape.shards()), cluster.addresses());
         long killedAt = cluster.kill(target.primary());
+        LockSupport.parkNanos(UNWATCHED_NANOS);
         long recovery = firstAck(load, killedAt, target).times().acked() - killedAt;
         recoveries.add(recovery);
         progress.accept(cluster.name() + ": kill " + (kill + 1) + " of " + kills + ", "
