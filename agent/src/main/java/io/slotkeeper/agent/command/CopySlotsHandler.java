@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.OpenedByHand;
 import io.slotkeeper.agent.copy.Shutdown;
 import io.slotkeeper.agent.copy.SlotCopy;
+import io.slotkeeper.agent.copy.SlotSwitches;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -33,22 +34,21 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
     private final CopyPause pause;
     private final OpenedByHand byHand;
     private final FinishedCopies finished;
+    private final SlotSwitches switches;
     private Optional<SlotCopy> copy = Optional.empty();
 
-    CopySlotsHandler(
-            Vertx vertx,
-            AgentOptions options,
-            NodeCommands node,
-            NodeWatch watch,
-            CopyPause pause,
-            FinishedCopies finished) {
+    /** What a copy leaves to the orders that follow it. */
+    record Handover(CopyPause pause, FinishedCopies finished, SlotSwitches switches) {}
+
+    CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, Handover handover) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
         this.watch = watch;
-        this.pause = pause;
+        this.pause = handover.pause();
         this.byHand = new OpenedByHand(vertx, options, node);
-        this.finished = finished;
+        this.finished = handover.finished();
+        this.switches = handover.switches();
     }
 
     @Override
@@ -126,6 +126,7 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
 
     private Future<Outcome> goOn(SlotCopy known, SlotOrder.CopySlots order) {
         excuse(order);
+        switches.prepare(order.slots(), order.target());
         return known.run(order).map(few -> copied(known, few));
     }
 

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
+import io.slotkeeper.agent.copy.SlotSwitches;
 import io.slotkeeper.agent.declare.DeclaredKeeper;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -102,14 +103,16 @@ final class Handlers {
         on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
         on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(side, node, options.credentials()));
         FinishedCopies finished = new FinishedCopies();
+        SlotSwitches switches = new SlotSwitches(vertx, options);
         on(
                 OrderType.COPY_SLOTS,
                 SlotOrder.CopySlots.class,
-                new CopySlotsHandler(vertx, options, side, node, copyPause, finished));
+                new CopySlotsHandler(
+                        vertx, options, side, node, new CopySlotsHandler.Handover(copyPause, finished, switches)));
         on(
                 OrderType.SWITCH_SLOTS,
                 SlotOrder.SwitchSlots.class,
-                new SwitchSlotsHandler(vertx, options, node, copyPause));
+                new SwitchSlotsHandler(vertx, switches, node, copyPause));
         AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, marks);
         on(OrderType.MIGRATE_SLOTS, SlotOrder.MigrateSlots.class, (order, permit) -> atomic.migrate(order, permit)
                 .recover(Outcome::givenUp));

@@ -1,11 +1,10 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotSwitch;
+import io.slotkeeper.agent.copy.SlotSwitches;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
@@ -34,35 +33,36 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
     private static final Request CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
-    private final AgentOptions options;
+    private final SlotSwitches switches;
     private final NodeWatch node;
     private final CopyPause pause;
 
-    SwitchSlotsHandler(Vertx vertx, AgentOptions options, NodeWatch node, CopyPause pause) {
+    SwitchSlotsHandler(Vertx vertx, SlotSwitches switches, NodeWatch node, CopyPause pause) {
         this.vertx = vertx;
-        this.options = options;
+        this.switches = switches;
         this.node = node;
         this.pause = pause;
     }
 
     @Override
     public Future<Outcome> handle(SlotOrder.SwitchSlots order, Permit permit) {
-        SlotSwitch change = new SlotSwitch(vertx, options, order.slots(), order.target());
+        Future<SlotSwitch> open = order.alone()
+                ? switches.openAlone(order.slots(), order.target())
+                : switches.open(order.slots(), order.target());
+        return open.compose(change -> carryOut(change, order, permit).eventually(change::close))
+                .otherwise(e -> Outcome.failed(e.getMessage()));
+    }
+
+    private Future<Outcome> carryOut(SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit) {
         if (order.alone()) {
-            return prepared(change, change.openAlone())
-                    .compose(valkey -> permit.demanded().compose(permitted -> valkey ? change.drop() : change.give()))
-                    .compose(given -> pause.over(order.slots(), permit))
-                    .recover(e -> Future.succeededFuture(Outcome.failed(e.getMessage())))
-                    .eventually(change::close);
+            return permit.demanded()
+                    .compose(permitted -> change.isByHearsay() ? change.drop() : change.give())
+                    .compose(given -> pause.over(order.slots(), permit));
         }
-        long contested = System.nanoTime() + LONGEST_CONTEST_NANOS;
-        return prepared(change, change.open())
-                .compose(valkey -> outrank(change, order.target().id(), contested)
-                        .compose(higher -> change.prepareToTake())
-                        .compose(queued -> permit.demanded())
-                        .compose(permitted -> handOver(change, order, permit, valkey)))
-                .recover(e -> Future.succeededFuture(Outcome.failed(e.getMessage())))
-                .eventually(change::close);
+        return outrank(change, order.target().id(), System.nanoTime() + LONGEST_CONTEST_NANOS)
+                .compose(higher -> change.prepareToTake())
+                .compose(queued -> permit.demanded())
+                .compose(permitted -> handOver(change, order, permit));
     }
 
     /**
@@ -97,20 +97,10 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
                 .mapEmpty();
     }
 
-    /** Changes nothing yet. Tells whether the node is Valkey, which gives no slots away by a transaction. */
-    private Future<Boolean> prepared(SlotSwitch change, Future<Void> open) {
-        return Future.all(node.run(NodeRequests.INFO_SERVER), open)
-                .map(ready ->
-                        InfoReply.parse(ready.<NodeReply>resultAt(0).text()).isValkey())
-                .compose(valkey -> valkey
-                        ? Future.succeededFuture(true)
-                        : change.prepareToGive().map(false));
-    }
-
     /** The log has given the slots to the target: if that fails in this very moment, the node has given them alone, and keeps their keys. */
-    private Future<Outcome> handOver(SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit, boolean byHearsay) {
+    private Future<Outcome> handOver(SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit) {
         Future<Void> taken = change.take();
-        Future<Void> given = byHearsay
+        Future<Void> given = change.isByHearsay()
                 ? taken.compose(owner -> change.announce(others(order.target().id())))
                         .compose(told -> lost(order.slots(), LONGEST_HEARSAY))
                 : change.give();

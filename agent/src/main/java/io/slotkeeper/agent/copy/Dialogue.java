@@ -7,8 +7,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -41,26 +39,30 @@ final class Dialogue {
         RespWriter out = new RespWriter();
         credentials.ifPresent(login -> append(out, login));
         out.command(words);
-        return ask(socket, out, credentials.isPresent() ? 2 : 1).compose(answers -> answers.stream()
-                .filter(line -> line.startsWith("-"))
-                .findFirst()
-                .<Future<Void>>map(refusal -> Future.failedFuture(meaning.apply(refusal.substring(1))))
+        return ask(socket, out, credentials.isPresent() ? 2 : 1).compose(answers -> refusal(answers)
+                .<Future<Void>>map(why -> Future.failedFuture(meaning.apply(why)))
                 .orElse(Future.succeededFuture()));
     }
 
-    /** Sends commands and waits for so many lines of answers. */
-    static Future<List<String>> ask(NetSocket socket, RespWriter commands, int lines) {
-        Promise<List<String>> promise = Promise.promise();
-        Buffer answers = Buffer.buffer();
+    /** The first error among answers of one line each, without its sign. */
+    static Optional<String> refusal(String answers) {
+        int sign = ("\n" + answers).indexOf("\n-");
+        return sign < 0 ? Optional.empty() : answers.substring(sign + 1).lines().findFirst();
+    }
+
+    /** Sends commands and waits for so many lines of answers. They stay one text: there may be a thousand, while writes wait. */
+    static Future<String> ask(NetSocket socket, RespWriter commands, int lines) {
+        Promise<String> promise = Promise.promise();
+        StringBuilder answers = new StringBuilder();
         int[] missing = {lines};
         socket.handler(chunk -> {
-            answers.appendBuffer(chunk);
-            for (int i = 0; i < chunk.length(); i++) {
-                missing[0] -= chunk.getByte(i) == '\n' ? 1 : 0;
+            String text = chunk.toString(StandardCharsets.ISO_8859_1);
+            answers.append(text);
+            for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
+                missing[0]--;
             }
             if (missing[0] <= 0) {
-                promise.tryComplete(Arrays.asList(
-                        answers.toString(StandardCharsets.ISO_8859_1).split("\r\n", -1)));
+                promise.tryComplete(answers.toString());
             }
         });
         socket.closeHandler(end -> promise.tryFail("the connection broke"));

@@ -51,7 +51,7 @@ public final class MissingKeys {
                 .map(InfoReply::parse)
                 .compose(now -> now.isPrimary() && copied.isIn(now.text("master_replid"), now.offset(), now.resumed())
                         ? Dialogue.ask(socket, counts, slots.size())
-                                .map(answers -> answers.stream().anyMatch(MissingKeys::isSome))
+                                .map(answers -> answers.lines().anyMatch(MissingKeys::isSome))
                         : Future.succeededFuture(false));
     }
 
@@ -63,7 +63,8 @@ public final class MissingKeys {
     public Future<List<Buffer>> of(List<Buffer> keys) {
         RespWriter questions = new RespWriter();
         keys.forEach(key -> questions.command(RespWriter.bytes("PTTL"), key.getBytes()));
-        return Dialogue.ask(socket, questions, keys.size()).compose(answers -> {
+        return Dialogue.ask(socket, questions, keys.size()).compose(text -> {
+            List<String> answers = text.lines().toList();
             List<Buffer> missing = new ArrayList<>();
             for (int i = 0; i < keys.size(); i++) {
                 String answer = answers.get(i);

@@ -18,7 +18,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Slots that the node is to give away key by key ({@code MIGRATING}) while an operation copies them. A promotion may have left that
@@ -80,8 +79,8 @@ public final class OpenedByHand {
     private static Future<Long> keys(NetSocket socket, SlotSet slots) {
         RespWriter out = new RespWriter();
         slots.stream().forEach(slot -> out.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
-        return Dialogue.ask(socket, out, slots.size()).map(answers -> IntStream.range(0, slots.size())
-                .mapToLong(i -> Long.parseLong(answers.get(i).substring(1)))
+        return Dialogue.ask(socket, out, slots.size()).map(answers -> answers.lines()
+                .mapToLong(line -> Long.parseLong(line.substring(1)))
                 .sum());
     }
 }

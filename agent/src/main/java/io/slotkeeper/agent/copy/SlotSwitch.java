@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.EpochReply;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -13,7 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -53,34 +53,78 @@ public final class SlotSwitch {
     private final AgentOptions options;
     private final SlotSet slots;
     private final Endpoint owner;
+    private final RespWriter taking;
     private NetSocket node;
     private NetSocket target;
+    private boolean byHearsay;
+    /** Commands of the node's transaction, with its {@code MULTI}. */
+    private int queuedAtNode;
 
     /** @param owner the target */
-    public SlotSwitch(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
+    SlotSwitch(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
         this.vertx = vertx;
         this.sockets = new NodeSockets(vertx, options.tls());
         this.options = options;
         this.slots = slots;
         this.owner = owner;
+        this.taking = new RespWriter()
+                .command("MULTI")
+                .command(withSlots("CLUSTER", "DELSLOTS"))
+                .command(withSlots("CLUSTER", "ADDSLOTS"))
+                .command("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE");
     }
 
-    /** Opens both connections. Fails when another node answers at the target's address. */
-    public Future<Void> open() {
-        return Future.all(connect(options.redis()), connect(RedisAddress.tcp(owner.host(), owner.port())))
-                .compose(both -> {
-                    node = both.resultAt(0);
-                    target = both.resultAt(1);
-                    return ask(target, new RespWriter().command("CLUSTER", "MYID"), 2);
+    boolean isOf(SlotSet moved, Endpoint to) {
+        return slots.equals(moved) && owner.equals(to);
+    }
+
+    /** Opens both connections, and changes nothing. Fails when another node answers at the target's address. */
+    Future<SlotSwitch> open() {
+        Future<Void> reached = connect(RedisAddress.tcp(owner.host(), owner.port()))
+                .compose(socket -> {
+                    target = socket;
+                    return identifyTarget();
+                });
+        return closedOnFailure(Future.all(openAlone(), reached));
+    }
+
+    /** Opens the connection to the node only: enough to {@link #give} or {@link #drop}. */
+    Future<SlotSwitch> openAlone() {
+        return closedOnFailure(connect(options.redis())
+                .compose(socket -> {
+                    node = socket;
+                    return TimeLimit.within(
+                            vertx, ANSWER_MILLIS, Dialogue.read(node, new RespWriter().command("INFO", "server")));
                 })
+                .compose(info -> {
+                    InfoReply server = InfoReply.parse(info);
+                    if (!server.has("run_id")) {
+                        return Future.failedFuture("the node does not say what it is: " + info.strip());
+                    }
+                    byHearsay = server.isValkey();
+                    return byHearsay ? Future.succeededFuture() : prepareToGive();
+                }));
+    }
+
+    /** Fails unless both connections are still open. */
+    Future<SlotSwitch> confirm() {
+        return closedOnFailure(Future.all(queueAtNode(new RespWriter().command("PING"), 1), identifyTarget()));
+    }
+
+    /** Whether the node gives no slots away by a transaction, and has to hear of their new owner. */
+    public boolean isByHearsay() {
+        return byHearsay;
+    }
+
+    private Future<SlotSwitch> closedOnFailure(Future<?> step) {
+        return step.onFailure(failure -> close()).map(this);
+    }
+
+    private Future<Void> identifyTarget() {
+        return ask(target, new RespWriter().command("CLUSTER", "MYID"), 2)
                 .compose(id -> id.contains(owner.id().hex())
                         ? Future.succeededFuture()
                         : Future.failedFuture("another node answers at " + owner.host() + ":" + owner.port()));
-    }
-
-    /** Opens the connection to the node only: enough to {@link #give}. */
-    public Future<Void> openAlone() {
-        return connect(options.redis()).onSuccess(socket -> node = socket).mapEmpty();
     }
 
     private Future<NetSocket> connect(RedisAddress address) {
@@ -90,22 +134,19 @@ public final class SlotSwitch {
 
     /** Gives the target a config epoch above all that it has heard of, and tells which one it has. */
     public Future<Long> raiseEpoch() {
-        return ask(target, new RespWriter().command("CLUSTER", "BUMPEPOCH"), 1).compose(lines -> {
-            OptionalLong epoch = EpochReply.parse(lines.get(0).substring(1));
-            return epoch.isPresent()
-                    ? Future.succeededFuture(epoch.getAsLong())
-                    : Future.failedFuture("the target refused a config epoch: " + lines.get(0));
-        });
+        return ask(target, new RespWriter().command("CLUSTER", "BUMPEPOCH"), 1)
+                .map(String::strip)
+                .compose(line -> {
+                    OptionalLong epoch = EpochReply.parse(line.substring(1));
+                    return epoch.isPresent()
+                            ? Future.succeededFuture(epoch.getAsLong())
+                            : Future.failedFuture("the target refused a config epoch: " + line);
+                });
     }
 
     /** Has the target queue what {@link #take} carries out. Its config epoch has to be above the node's ({@link #raiseEpoch}). */
     public Future<Void> prepareToTake() {
-        RespWriter out = new RespWriter();
-        out.command("MULTI");
-        out.command(withSlots("CLUSTER", "DELSLOTS"));
-        out.command(withSlots("CLUSTER", "ADDSLOTS"));
-        out.command("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE");
-        return accepted("the target", ask(target, out, 4));
+        return accepted("the target", ask(target, taking, 4));
     }
 
     /** Makes the target their owner; its clients' writes wait for {@link #resume}. */
@@ -114,17 +155,22 @@ public final class SlotSwitch {
     }
 
     /** Has the node queue what {@link #give} carries out. */
-    public Future<Void> prepareToGive() {
+    private Future<Void> prepareToGive() {
         RespWriter out = new RespWriter();
         out.command("MULTI");
         out.command(withSlots("CLUSTER", "DELSLOTS"));
         each(slot -> out.command("CLUSTER", "SETSLOT", slot, "NODE", owner.id().hex()));
-        return accepted("the node", ask(node, out, slots.size() + 2));
+        return queueAtNode(out, slots.size() + 2);
+    }
+
+    private Future<Void> queueAtNode(RespWriter commands, int count) {
+        queuedAtNode += count;
+        return accepted("the node", ask(node, commands, count));
     }
 
     /** Has the node send clients to the target, as it was prepared to. */
     public Future<Void> give() {
-        return execute("the node", node, slots.size() + 1);
+        return execute("the node", node, queuedAtNode - 1);
     }
 
     private Future<Void> execute(String who, NetSocket socket, int queued) {
@@ -156,7 +202,7 @@ public final class SlotSwitch {
         return ask(target, out, others.size()).mapEmpty();
     }
 
-    private Future<List<String>> ask(NetSocket socket, RespWriter commands, int lines) {
+    private Future<String> ask(NetSocket socket, RespWriter commands, int lines) {
         return TimeLimit.within(vertx, ANSWER_MILLIS, Dialogue.ask(socket, commands, lines));
     }
 
@@ -174,13 +220,9 @@ public final class SlotSwitch {
         slots.stream().mapToObj(Integer::toString).forEach(action);
     }
 
-    private static Future<Void> accepted(String who, Future<List<String>> answers) {
-        return answers.compose(lines -> {
-            Optional<String> refusal =
-                    lines.stream().filter(line -> line.startsWith("-")).findFirst();
-            return refusal.isPresent()
-                    ? Future.failedFuture(who + " refused: " + refusal.get().substring(1))
-                    : Future.succeededFuture();
-        });
+    private static Future<Void> accepted(String who, Future<String> answers) {
+        return answers.compose(text -> Dialogue.refusal(text)
+                .<Future<Void>>map(why -> Future.failedFuture(who + " refused: " + why))
+                .orElse(Future.succeededFuture()));
     }
 }

@@ -1,0 +1,105 @@
+package io.slotkeeper.agent;
+
+import static io.slotkeeper.agent.CopySlotsIT.ask;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.MoveLimits;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The connections of a switch are opened during the copy, and much can happen to them before they are used. */
+class SwitchSlotsIT {
+    static Stream<RedisBinary> binaries() {
+        return AgentIT.binaries();
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aPreparedSwitchChangesNothingBeforeItIsOrderedAndIsReplacedWhenBroken(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formed(binary)) {
+            for (int broken = 0; broken < 2; broken++) {
+                int slot = 10 + broken;
+                copy(harness, slot);
+                ask(
+                        harness,
+                        broken,
+                        "CLIENT",
+                        "KILL",
+                        "ID",
+                        switchConnections(harness, broken).get(0));
+                assertThat(ask(harness, 0, "SET", key(slot), "last")).isEqualTo("OK");
+                step(harness, slot, CopyStep.FINISH);
+                harness.done(0, change(harness, slot));
+                assertThat(ask(harness, 1, "GET", key(slot))).isEqualTo("last");
+                harness.awaitView(0, view -> !view.slots().contains(slot));
+                awaitSwitchConnections(harness, 0);
+            }
+
+            copy(harness, 20);
+            step(harness, 20, CopyStep.STOP);
+            copy(harness, 21);
+            step(harness, 21, CopyStep.FINISH);
+            harness.done(0, change(harness, 21));
+            awaitSwitchConnections(harness, 0);
+            assertThat(ask(harness, 0, "GET", key(20))).as("given up").isEqualTo("first");
+            assertThat(ask(harness, 1, "GET", key(21))).isEqualTo("first");
+
+            copy(harness, 30);
+            step(harness, 30, CopyStep.FINISH);
+            harness.redis.server(1).kill9();
+            assertThat(harness.order(0, change(harness, 30)).result()).isEqualTo(Result.FAILED);
+            assertThat(ask(harness, 0, "GET", key(30))).as("with a dead target").isEqualTo("first");
+        }
+    }
+
+    private static void copy(AgentHarness harness, int slot) {
+        ask(harness, 0, "SET", key(slot), "first");
+        SlotMark mark = new SlotMark(SlotMark.Kind.IMPORTING, only(slot), harness.id(0));
+        harness.done(1, new SlotOrder.SetSlots(List.of(mark)));
+        step(harness, slot, CopyStep.BEGIN);
+        awaitSwitchConnections(harness, 1);
+    }
+
+    private static void step(AgentHarness harness, int slot, CopyStep step) {
+        MoveLimits limits = new MoveLimits(0, 3000, 1, 0);
+        harness.done(0, new SlotOrder.CopySlots(only(slot), harness.endpoint(1), step, 0, limits));
+    }
+
+    private static Order change(AgentHarness harness, int slot) {
+        return new SlotOrder.SwitchSlots(only(slot), harness.endpoint(1), false);
+    }
+
+    private static void awaitSwitchConnections(AgentHarness harness, int count) {
+        Awaitility.await().untilAsserted(() -> {
+            assertThat(switchConnections(harness, 0)).hasSize(count);
+            assertThat(switchConnections(harness, 1)).hasSize(count);
+        });
+    }
+
+    private static List<String> switchConnections(AgentHarness harness, int node) {
+        return ((String) ask(harness, node, "CLIENT", "LIST"))
+                .lines()
+                .filter(client -> client.contains(" name=slotkeeper-switch "))
+                .map(client -> client.substring("id=".length(), client.indexOf(' ')))
+                .toList();
+    }
+
+    private static SlotSet only(int slot) {
+        return SlotSet.parse(Integer.toString(slot));
+    }
+
+    private static String key(int slot) {
+        return "{" + HashTags.forSlot(slot) + "}";
+    }
+}
