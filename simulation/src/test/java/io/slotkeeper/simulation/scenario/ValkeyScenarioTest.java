@@ -123,6 +123,28 @@ class ValkeyScenarioTest {
         assertThat(successor.slots()).isEqualTo(slots);
     }
 
+    /** They may have been moved to it by hand, with their keys. */
+    @Test
+    void aRemovedNodeKeepsSlotsThatTheirShardHasLostAlready() {
+        FakeAgent former = cluster.primaryOf("s2");
+        String name = cluster.nodeOf(former).agent();
+        crash(former);
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name)));
+        FakeAgent successor = cluster.primaryOf("s2");
+        SlotSet moved = SlotSet.parse("9000");
+        former.node().own(moved);
+        former.node().configEpoch = successor.node().configEpoch + 10;
+        successor.node().own(successor.node().slots().minus(moved));
+        cluster.bus().report(successor);
+
+        cluster.start(former, false);
+        cluster.run(1000);
+
+        assertThat(cluster.sent(Order.Retire.class)).as("it was attended to").isNotEmpty();
+        assertThat(cluster.sent(Order.Disclaim.class)).isEmpty();
+        assertThat(former.node().slots()).isEqualTo(moved);
+    }
+
     /** The simulator's nodes keep their marks through a purge, so the test says when they are gone. */
     @Test
     void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
