@@ -59,6 +59,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** Why the node takes no writes; empty when it does, as far as it says. */
     public Optional<WriteObstacle> obstacle() {
         String named = facts.getOrDefault(OBSTACLE, "");
+        if (named.isEmpty()) {
+            return Optional.empty();
+        }
         return Arrays.stream(WriteObstacle.values())
                 .filter(obstacle -> obstacle.name().equals(named))
                 .findFirst();
