@@ -15,20 +15,10 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
-import io.slotkeeper.core.overview.NodeStatus;
-import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.DrillFault;
-import io.slotkeeper.core.protocol.LooseEnds;
-import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Redundancy;
-import io.slotkeeper.core.protocol.Resumed;
 import io.slotkeeper.core.protocol.ScanFigures;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
@@ -166,24 +156,7 @@ public class FakeOperations implements CoordinatorOperations {
         if (failure.isPresent()) {
             return Future.failedFuture(failure.get());
         }
-        boolean ready = state.map().coversAllSlots();
-        return Future.succeededFuture(new ClusterOverview(
-                ready,
-                ready ? "active" : "gathering",
-                ready ? "All shards serve." : "Waiting for nodes to register.",
-                state.nodes().values().stream().map(this::statusOf).toList(),
-                state.map().shards().stream()
-                        .map(shard -> new ShardStatus(
-                                shard,
-                                List.of(new ShardStatus.Finding("REPLICA_LAGGING", "It lags.")),
-                                Optional.empty(),
-                                12,
-                                1000,
-                                1275))
-                        .toList(),
-                pauses,
-                progress(""),
-                List.of()));
+        return Future.succeededFuture(new FakeOverview(state).with(pauses, progress("")));
     }
 
     private Optional<LiveProgress> progress(String waitingFor) {
@@ -229,50 +202,6 @@ public class FakeOperations implements CoordinatorOperations {
                 .find(id)
                 .orElseThrow();
         endListeners.forEach(listener -> listener.accept(ended));
-    }
-
-    private NodeStatus statusOf(Node node) {
-        Optional<Shard> shard = state.map().shardOf(node.id());
-        boolean primary = shard.filter(s -> s.primary().equals(node)).isPresent();
-        return new NodeStatus(
-                node.agent(),
-                Optional.of(node),
-                shard.map(Shard::id),
-                primary ? "primary" : shard.isPresent() ? "replica" : "spare",
-                ProcessState.UP,
-                true,
-                40,
-                NodeProblem.NONE,
-                primary ? Optional.of(view(node)) : Optional.empty(),
-                primary ? 0 : -1,
-                false,
-                "");
-    }
-
-    private static NodeView view(Node node) {
-        return new NodeView(
-                node.id(),
-                "run",
-                "7.0.15",
-                NodeRole.PRIMARY,
-                Optional.empty(),
-                "repl",
-                4711,
-                true,
-                true,
-                3,
-                1,
-                SlotSet.empty(),
-                0,
-                2,
-                LooseEnds.NONE,
-                true,
-                false,
-                false,
-                true,
-                NodeConfig.DEFAULTS,
-                Redundancy.NONE,
-                Resumed.UNKNOWN);
     }
 
     @Override

@@ -52,21 +52,6 @@ class FakeSlotNodes {
 
     final Map<NodeId, FakeSlots> nodes = new HashMap<>();
 
-    /** What one node believes and holds. */
-    static final class FakeSlots {
-        long configEpoch;
-        final SlotOwners owners = new SlotOwners();
-        final Map<Integer, NodeId> importing = new TreeMap<>();
-        final Map<Integer, NodeId> migrating = new TreeMap<>();
-        final Map<Integer, Long> keys = new TreeMap<>();
-        /** Keys that nobody is served: of slots that the node does not own. */
-        final Map<Integer, Long> copies = new TreeMap<>();
-        /** How often each slot has been written to, as far as its keys here know. */
-        final Map<Integer, Long> writes = new TreeMap<>();
-        /** Slots whose copy is complete; the node's writes wait. */
-        SlotSet finished = SlotSet.empty();
-    }
-
     FakeSlotNodes(ClusterState state) {
         this.state = state;
         state.map().shards().forEach(shard -> shard.nodes().forEach(node -> {
@@ -129,7 +114,7 @@ class FakeSlotNodes {
         }
         if (order instanceof SlotOrder.CountKeys count) {
             long keys = count.slots().stream()
-                    .mapToLong(slot -> held(nodes.get(id), slot))
+                    .mapToLong(slot -> nodes.get(id).held(slot))
                     .sum();
             Map<String, Long> figures = new TreeMap<>();
             figures.put(SlotOrder.CountKeys.KEYS, begunByHand ? 1 : keys);
@@ -142,7 +127,7 @@ class FakeSlotNodes {
         }
         if (order instanceof SlotOrder.SwitchSlots change) {
             if (change.alone()) {
-                giveAway(nodes.get(id), change.slots(), change.target().id());
+                nodes.get(id).giveAway(change.slots(), change.target().id());
             } else if (!isPrimary(change.target().id())) {
                 return new Result(false, "the target is gone, or follows another", Map.of());
             } else {
@@ -158,7 +143,7 @@ class FakeSlotNodes {
             return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
         }
         if (order instanceof SlotOrder.PurgeSlots purge) {
-            return purge(id, purge);
+            return node(id).purge(id, purge);
         }
         if (order instanceof SlotOrder.MigrateSlots migrate) {
             return migrateSlots(id, migrate);
@@ -167,11 +152,11 @@ class FakeSlotNodes {
             if (id.equals(settle.source()) || id.equals(settle.target())) {
                 underway.remove(settle.slots());
             }
-            if (id.equals(settle.target()) && !ownsAll(nodes.get(id), settle.slots(), id)) {
+            if (id.equals(settle.target()) && !nodes.get(id).ownsAll(settle.slots(), id)) {
                 // It takes no slots by itself while one is marked.
                 nodes.get(id).importing.put(settle.slots().first(), settle.source());
             }
-            long taken = ownsAll(nodes.get(id), settle.slots(), settle.target()) ? 1 : 0;
+            long taken = nodes.get(id).ownsAll(settle.slots(), settle.target()) ? 1 : 0;
             return new Result(true, "", Map.of(SlotOrder.SettleSlots.TAKEN, taken));
         }
         return moveKeys(id, (SlotOrder.MoveKeys) order);
@@ -184,24 +169,20 @@ class FakeSlotNodes {
                 .windows()
                 .filter(window -> window.state() == MoveWindow.State.SWITCHED)
                 .map(window -> window.move().slots())
-                .filter(slots -> ownsAll(node, slots, id))
+                .filter(slots -> node.ownsAll(slots, id))
                 .forEach(slots -> node.finished = node.finished.union(slots));
-    }
-
-    static boolean ownsAll(FakeSlots view, SlotSet slots, NodeId owner) {
-        return slots.stream().allMatch(slot -> owner.equals(view.owners.get(slot)));
     }
 
     Result migrateSlots(NodeId id, SlotOrder.MigrateSlots order) {
         if (refusal.isPresent()) {
             return new Result(false, refusal.get(), Map.of());
         }
-        boolean taken = ownsAll(nodes.get(id), order.slots(), order.target().id());
+        boolean taken = nodes.get(id).ownsAll(order.slots(), order.target().id());
         boolean toTarget = id.equals(order.target().id());
         if (!taken && byTarget && !toTarget) {
             return new Result(true, "", Map.of(SlotOrder.MigrateSlots.BY_TARGET, 1L));
         }
-        if (!taken && !byTarget && !ownsAll(nodes.get(id), order.slots(), id)) {
+        if (!taken && !byTarget && !nodes.get(id).ownsAll(order.slots(), id)) {
             return new Result(false, "Slots are not served by this node.", Map.of());
         }
         if (!taken && !nodes.get(order.target().id()).importing.isEmpty()) {
@@ -252,10 +233,6 @@ class FakeSlotNodes {
                 .anyMatch(shard -> shard.primary().id().equals(id));
     }
 
-    static long held(FakeSlots node, int slot) {
-        return node.keys.getOrDefault(slot, 0L) + node.copies.getOrDefault(slot, 0L);
-    }
-
     Result copySlots(FakeSlots from, SlotOrder.CopySlots order) {
         FakeSlots to = nodes.get(order.target().id());
         from.finished = from.finished.minus(order.slots());
@@ -300,28 +277,6 @@ class FakeSlotNodes {
                         after.put(slot, before.remove(slot));
                     }
                 }));
-    }
-
-    static void giveAway(FakeSlots node, SlotSet slots, NodeId owner) {
-        slots.stream().forEach(slot -> {
-            node.owners.put(slot, owner);
-            if (node.keys.containsKey(slot)) {
-                node.copies.put(slot, node.keys.remove(slot));
-            }
-        });
-        node.finished = node.finished.minus(slots);
-    }
-
-    Result purge(NodeId id, SlotOrder.PurgeSlots order) {
-        FakeSlots node = nodes.get(id);
-        if (order.slots().stream().anyMatch(slot -> id.equals(node.owners.get(slot)))) {
-            return new Result(false, "the node owns them", Map.of());
-        }
-        order.slots().stream().forEach(slot -> {
-            node.copies.remove(slot);
-            node.importing.remove(slot);
-        });
-        return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
     }
 
     /** As Redis does it. */

@@ -10,8 +10,6 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.record.Charge;
-import io.slotkeeper.core.record.CustodyChanged;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -22,12 +20,11 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** No key is lost when primaries, leaders, orders and people fail while slots are on their way. */
+/** No key is lost when primaries, leaders and orders fail while slots are on their way. */
 class MigratorFaultsTest extends MovedSlots {
     /** As a node does that forgets the source. */
     @Test
@@ -305,111 +302,6 @@ class MigratorFaultsTest extends MovedSlots {
         port.apply(new PrimaryActivated(shardId, epoch, Map.of(), AT));
         port.down.clear();
         lost.forEach(p -> p.lose().run());
-    }
-
-    @Property(tries = 200)
-    void anAbortEndsWithNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic) {
-        port.atomic = atomic;
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        int abortAt = random.nextInt(60);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (i == abortAt) {
-                port.apply(new OperationChanged(
-                        1,
-                        OperationState.RUNNING,
-                        new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""),
-                        AT));
-            }
-            migrator.attend();
-            port.step(random, 0.1);
-            checkAlways();
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        checkClosed();
-    }
-
-    /** Its own keys, or such that somebody has moved by hand: they cannot be told from copies. */
-    @Property(tries = 100)
-    void anAbortEndsAlthoughTheTargetHadKeysBefore(@ForAll long seed) {
-        port.node(4).keys.put(3, 1L);
-        Random random = new Random(seed);
-        int abortAt = random.nextInt(30);
-        for (int i = 0; i < 3000 && operation().isLive(); i++) {
-            if (i == abortAt) {
-                change(OperationState.RUNNING, OperationState.ABORTING, "ABORT_REQUESTED");
-            }
-            migrator.attend();
-            port.step(random, 0);
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        checkClosed();
-    }
-
-    @Property(tries = 200)
-    void aShardThatIsLostKeepsNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean source) {
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        int loseAt = random.nextInt(60);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (i == loseAt) {
-                lose(source ? "s1" : "s2", source ? "s2" : "s1");
-            }
-            migrator.attend();
-            port.step(random, 0.1);
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        assertThat(operation().journal().windows()).isEmpty();
-    }
-
-    @Property(tries = 100)
-    void slotsThatSomebodyMovesByHandKeepTheirKeys(@ForAll long seed) {
-        Random random = new Random(seed);
-        int slot = 3;
-        int movedAt = random.nextInt(80);
-        boolean moved = false;
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (!moved && i >= movedAt && isWithSource(slot)) {
-                port.moveByHand(slot, id(1), id(4));
-                moved = true;
-            }
-            if (moved && i % 50 == 0) {
-                followNodes();
-            }
-            migrator.attend();
-            port.step(random, 0.05);
-            assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(tail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
-        }
-        checkMoved();
-    }
-
-    /** Writes do not wait for the moment in which it changes its owner. */
-    private boolean isWithSource(int slot) {
-        return port.state.map().shard("s1").orElseThrow().slots().contains(slot)
-                && id(1).equals(port.node(1).owners.get(slot))
-                && !port.node(1).finished.contains(slot);
-    }
-
-    /** As the leader does it when nodes have agreed for some seconds: never while a window has a slot that differs. */
-    private void followNodes() {
-        List<Shard> shards = port.state.map().shards().stream()
-                .map(shard -> shard.withSlots(port.owned(shard.primary())))
-                .toList();
-        SlotSet changed = shards.stream()
-                .map(shard -> shard.slots()
-                        .minus(port.state.map().shard(shard.id()).orElseThrow().slots()))
-                .reduce(SlotSet.empty(), SlotSet::union);
-        if (changed.isEmpty() || changed.intersects(OpenSlots.underMigration(port.state))) {
-            return;
-        }
-        port.apply(new CustodyChanged(
-                port.state.map().version(),
-                Charge.IN_CHARGE,
-                Charge.IN_CHARGE,
-                shards,
-                new TreeMap<>(),
-                new CustodyChanged.Note("FOREIGN_CHANGE", "Somebody moved a slot."),
-                AT));
     }
 
     @Test

@@ -85,7 +85,7 @@ abstract class MovedSlots {
         if (owner.state() != ShardState.ACTIVE) {
             return;
         }
-        FakeSlotNodes.FakeSlots at = port.node(owner.primary().id());
+        FakeSlots at = port.node(owner.primary().id());
         long here = at.keys.getOrDefault(slot, 0L);
         var askedOf = at.migrating.get(slot);
         var movedTo = at.owners.get(slot);

@@ -4,24 +4,15 @@ import io.slotkeeper.core.detect.ReportRhythm;
 import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.CommandGuard;
-import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.SlotOrder;
-import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -50,9 +41,8 @@ public final class FakeAgent {
     private long sequence;
     private ReportRhythm reports = new ReportRhythm(HEARTBEAT_MILLIS);
     private long dueNanos;
-    private CommandGuard commands = new CommandGuard();
     private FakeGuard guard;
-    private FakeSlotCopy copy;
+    private FakeExecutor executor;
     private FakeDataWatch data;
 
     FakeAgent(FakeCluster cluster, FakeNode node, AgentIdentity identity, long clockOffsetNanos) {
@@ -64,8 +54,8 @@ public final class FakeAgent {
         this.process = new FakeProcess(time, clockOffsetNanos);
         this.dueNanos = clockNanos();
         this.guard = new FakeGuard(cluster, this);
-        this.copy = new FakeSlotCopy(cluster, this, guard);
         this.data = new FakeDataWatch(cluster, this);
+        this.executor = new FakeExecutor(cluster, this, guard, data);
     }
 
     public String name() {
@@ -106,6 +96,10 @@ public final class FakeAgent {
 
     DataMemory dataMemory() {
         return data.memory();
+    }
+
+    FakeExecutor executor() {
+        return executor;
     }
 
     FakeGuard guard() {
@@ -164,11 +158,10 @@ public final class FakeAgent {
         reports = new ReportRhythm(HEARTBEAT_MILLIS);
         dueNanos = clockNanos();
         lastView = Optional.empty();
-        commands = new CommandGuard();
         guard.stop();
         guard = new FakeGuard(cluster, this);
-        copy = new FakeSlotCopy(cluster, this, guard);
         data = new FakeDataWatch(cluster, this);
+        executor = new FakeExecutor(cluster, this, guard, data);
         identity = new AgentIdentity(
                 identity.name(),
                 "i" + process.life(),
@@ -240,175 +233,11 @@ public final class FakeAgent {
 
     /** The highest rank of a term that it has seen. */
     public long obeyed() {
-        return commands.obeyed();
+        return executor.obeyed();
     }
 
     /** It has had orders of another group of coordinators. */
     public void obeyed(long rank) {
-        commands.check(new GuardedOrder(1, new Guard(rank, "", 0, Long.MAX_VALUE), new Order.Report()), clockNanos());
-    }
-
-    boolean isNew(GuardedOrder command) {
-        return commands.isNew(command);
-    }
-
-    /** Why a command is not carried out, if so; its numbers are remembered. */
-    Optional<Result> admits(GuardedOrder command) {
-        return refusal(command).or(() -> promised(command.order()));
-    }
-
-    /**
-     * @param waited it was judged when it arrived, which is some time ago
-     */
-    CommandReply execute(GuardedOrder command, Reaction reaction, boolean waited) {
-        Result result = Result.DONE;
-        if (reaction.carriedOut()) {
-            boolean judge = !waited || !cluster.has(Flaw.DEADLINE_NOT_RECHECKED);
-            Optional<Result> refusal = judge ? admits(command) : Optional.empty();
-            result = refusal.orElseGet(() -> obey(command));
-            if (result == Result.DONE) {
-                cluster.invariants().movedKeys().done(command.order());
-            }
-        }
-        Result told = reaction.forced().orElse(result);
-        long offset = told == Result.DONE ? offset(command.order()) : -1;
-        return new CommandReply(
-                command.id(), told, text(command.order(), told), offset, 1, figures(command.order()), report());
-    }
-
-    private Map<String, Long> figures(Order order) {
-        return switch (order.type()) {
-            case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveFigures(0, 0, 0, 0).toMap();
-            case COUNT_KEYS -> Map.of(SlotOrder.CountKeys.KEYS, 0L, SlotOrder.CountKeys.ATOMIC, 1L);
-            case LOOK -> Map.of(Presence.FIGURE, find((Order.Look) order).number());
-            case SETTLE_SLOTS -> {
-                SlotOrder.SettleSlots settle = (SlotOrder.SettleSlots) order;
-                SlotSet owned = cluster.redis().node(settle.target()).slots;
-                yield Map.of(SlotOrder.SettleSlots.TAKEN, owned.containsAll(settle.slots()) ? 1L : 0L);
-            }
-            default -> Map.of();
-        };
-    }
-
-    private Presence find(Order.Look look) {
-        return cluster.find(name(), look.node().id());
-    }
-
-    private String text(Order order, Result result) {
-        if (result == Result.DONE) {
-            return order instanceof Order.Disclose ? node.belongings.toText() : "";
-        }
-        return order instanceof SlotOrder.CopySlots slots && copy.lacksRoom(slots)
-                ? MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has no room for more keys")
-                : "because of the test";
-    }
-
-    private long offset(Order order) {
-        return switch (order.type()) {
-            case PAUSE_WRITES -> node.offset;
-            case COUNT_KEYS -> node.strandedKeys;
-            default -> -1;
-        };
-    }
-
-    private Optional<Result> promised(Order order) {
-        return Optional.of(order)
-                .filter(Order.Promote.class::isInstance)
-                .flatMap(o -> guard.objection((Order.Promote) o))
-                .filter(objection -> !cluster.has(Flaw.PROMISE_IGNORED))
-                .map(objection -> Result.REFUSED_PROMISED);
-    }
-
-    private Optional<Result> refusal(GuardedOrder command) {
-        return commands.check(command, clockNanos())
-                .map(CommandGuard.Refusal::result)
-                .filter(result -> result != Result.REFUSED_STALE || !cluster.has(Flaw.STALE_TERM_OBEYED));
-    }
-
-    private Result obey(GuardedOrder command) {
-        Order order = command.order();
-        data.ordered(command);
-        if (order instanceof Order.Dismiss) {
-            stop();
-            return Result.DONE;
-        }
-        if (order instanceof Order.Report) {
-            return Result.DONE;
-        }
-        if (order instanceof Order.Look look) {
-            return find(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
-        }
-        if (!node.up) {
-            return Result.FAILED;
-        }
-        if (order instanceof Order.Drill drill) {
-            return drill.rehearsal() ? Result.DONE : make(drill);
-        }
-        if (order instanceof Order.KillNode) {
-            redis.crash(node);
-            return Result.DONE;
-        }
-        if (order instanceof Order.Unfence
-                && !node.hung
-                && !guard.mayUnfence(command.guard().epoch())) {
-            return Result.FAILED;
-        }
-        if (order instanceof Order.AllowSync && !guard.mayFeed(command.guard())) {
-            return Result.FAILED;
-        }
-        if (order instanceof Order.Release && !node.hung) {
-            guard.released();
-        }
-        if (order instanceof Order.Fence && !node.hung) {
-            guard.fencedByOrder(command.guard().epoch());
-        }
-        if (order instanceof Order.PauseWrites pause && !node.hung) {
-            guard.writesPaused(pause.millis());
-        }
-        if (order instanceof Order.ResumeWrites resume
-                && !node.hung
-                && (!resume.onceReplica() || node.role == NodeRole.REPLICA)) {
-            guard.writesResumed();
-        }
-        if (order instanceof Order.Promote promote && !node.hung) {
-            if (!promote.isFor(node.runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
-                return Result.FAILED;
-            }
-            guard.promoting(promote, command.guard());
-            cluster.histories().promoting(node, command.guard());
-        }
-        if (node.hung) {
-            return Result.UNKNOWN;
-        }
-        if (order instanceof SlotOrder.CopySlots slots) {
-            return copy.carryOut(slots);
-        }
-        if (order instanceof SlotOrder.SwitchSlots slots) {
-            return copy.carryOut(slots);
-        }
-        Result result = FakeOrders.carryOut(order, node, redis, time);
-        if (order instanceof Order.PauseWrites && result == Result.DONE) {
-            cluster.ambush().happened(Ambush.Cue.PAUSE, this);
-        }
-        if (order instanceof Order.Promote && result == Result.DONE) {
-            cluster.ambush().happened(Ambush.Cue.PROMOTION, this);
-        }
-        return result;
-    }
-
-    private Result make(Order.Drill drill) {
-        switch (drill.fault()) {
-            case CRASH -> redis.crash(node);
-            case HANG -> {
-                node.hung = true;
-                node.stopped = true;
-                cluster.time().after(drill.millis() * 1000, () -> redis.resume(node));
-            }
-            case KILL_AGENT -> stop();
-            default -> {
-                return Result.FAILED;
-            }
-        }
-        return Result.DONE;
+        executor.admits(new GuardedOrder(1, new Guard(rank, "", 0, Long.MAX_VALUE), new Order.Report()));
     }
 }

@@ -114,7 +114,7 @@ public final class FakeBus {
             FakeAgent receiver = agent.orElseThrow();
             long waitUntilNanos = cluster.nanos() + WAIT_LIMIT_NANOS;
             receiver.process().run(() -> {
-                if (receiver.isNew(command)) {
+                if (receiver.executor().isNew(command)) {
                     begin(sender, receiver, command, reaction, waitUntilNanos);
                 }
             });
@@ -124,7 +124,7 @@ public final class FakeBus {
     /** An order that has to wait is judged when it arrives, and once more when the wait is over. */
     private void begin(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, long waitUntilNanos) {
         boolean waits = reaction.carriedOut() && agent.mustWait(command);
-        if (waits && agent.admits(command).isEmpty()) {
+        if (waits && agent.executor().admits(command).isEmpty()) {
             work(sender, agent, command, reaction, waitUntilNanos);
         } else {
             finish(sender, agent, command, reaction, false);
@@ -140,7 +140,7 @@ public final class FakeBus {
     }
 
     private void finish(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, boolean waited) {
-        CommandReply reply = cluster.codec().coded(agent.execute(command, reaction, waited));
+        CommandReply reply = cluster.codec().coded(agent.executor().execute(command, reaction, waited));
         if (reaction.carriedOut() && !(command.order() instanceof Order.Report)) {
             cluster.trace(() -> sender.name() + " to " + agent.name() + " term "
                     + command.guard().term() + " "

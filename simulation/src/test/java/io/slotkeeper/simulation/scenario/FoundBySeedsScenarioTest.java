@@ -2,11 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -14,7 +12,6 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.Write;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,58 +30,6 @@ class FoundBySeedsScenarioTest {
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 8000)).isTrue();
         assertThat(cluster.sent(Order.Fence.class)).hasSizeGreaterThanOrEqualTo(2);
-    }
-
-    /** It was promoted after the old primary, so by the elections alone its data would count, which lacks everything since. */
-    @Test
-    void aCandidateThatDiedWhenPromotedDoesNotBringItsDataBack() {
-        StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> candidate.node().role() == NodeRole.PRIMARY, 1000))
-                .isTrue();
-        cluster.run(5);
-        cluster.crash(candidate);
-        assertThat(cluster.runUntil(() -> cluster.write(old, 1), 10_000)).isTrue();
-        cluster.run(400);
-        assertThat(cluster.write(old, 50)).isTrue();
-        Write newest = old.node().data;
-
-        cluster.crash(old);
-        cluster.start(old, false);
-        cluster.start(candidate, false);
-        cluster.run(10_000);
-
-        assertThat(old.node().data).isEqualTo(newest);
-        assertThat(candidate.node().data).isEqualTo(newest);
-    }
-
-    /** The old primary has restarted meanwhile and cannot note in its data that it went on: the log knows. */
-    @Test
-    void aCandidateThatIsBackAtOnceDoesNotBringItsDataBackEither() {
-        StagedCluster cluster = StagedCluster.formed(1, 1);
-        cluster.redis().startsMayLose(false);
-        FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> candidate.node().role() == NodeRole.PRIMARY, 1000))
-                .isTrue();
-        cluster.run(5);
-        cluster.crash(candidate);
-        cluster.restartUnseen(old, false);
-        assertThat(cluster.runUntil(
-                        () -> cluster.effects(Effect.Propose.class)
-                                .anyMatch(p -> p.record() instanceof ElectionAborted),
-                        20_000))
-                .isTrue();
-        Write held = old.node().data;
-
-        cluster.start(candidate, false);
-        cluster.run(10_000);
-
-        assertThat(Write.holds(cluster.primaryOf("s1").node().data, held)).isTrue();
-        assertThat(cluster.primaryOf("s1")).isEqualTo(old);
     }
 
     /** Its agent alone does not run: whoever answers anybody is replaced by nobody. */
@@ -162,45 +107,6 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.write(primary, 1)).isTrue();
     }
 
-    @Test
-    void whatACandidateAcknowledgedBeforeItDiedIsKept() {
-        StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        cluster.coordinators().forEach(c -> cluster.network().cut(candidate.name(), c.name()));
-        cluster.crash(old);
-        assertThat(cluster.runUntil(() -> candidate.node().role() == NodeRole.PRIMARY, 100))
-                .isTrue();
-        assertThat(cluster.write(candidate, 5)).isTrue();
-        cluster.crash(candidate);
-        cluster.healNetwork();
-        cluster.run(5000);
-        cluster.start(old, false);
-        cluster.start(candidate, false);
-
-        assertThat(cluster.runUntil(cluster::isReady, 20_000)).isTrue();
-        assertThat(cluster.primaryOf("s1")).isEqualTo(candidate);
-        assertThat(candidate.node().keys()).isEqualTo(105);
-        assertThat(cluster.log().records()).noneMatch(ElectionAborted.class::isInstance);
-    }
-
-    @Test
-    void aSwitchoverWhoseNodesBothDieLeavesTheShardToTheThird() {
-        StagedCluster cluster = StagedCluster.formed(1, 2);
-        FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        FakeAgent third = cluster.replicasOf("s1").get(1);
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
-        request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
-                .isTrue();
-        cluster.changeLeader();
-        cluster.crashTogether(List.of(old, candidate));
-
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == third && cluster.allActive(), 10_000))
-                .isTrue();
-    }
-
     /** Its replica's agent would endorse it; a client would miss all keys, and lose what it writes. */
     @Test
     void aPrimaryThatRestartsEmptyWhileNobodyLeadsWaits() {
@@ -219,30 +125,6 @@ class FoundBySeedsScenarioTest {
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == replica, 4000))
                 .isTrue();
-    }
-
-    /** What the new primary accepted until its lease was over is lost, and said to be; the old one keeps what it accepts. */
-    @Test
-    void aCandidateThatIsCutOffWhenPromotedDoesNotWinItsSlotsBack() {
-        StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        candidate.next(OrderType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
-        request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> candidate.node().role() == NodeRole.PRIMARY, 100))
-                .isTrue();
-        cluster.isolate(candidate);
-        assertThat(cluster.write(candidate, 3)).isTrue();
-
-        assertThat(cluster.runUntil(() -> cluster.write(old, 5), 10_000)).isTrue();
-        assertThat(cluster.log().records())
-                .anyMatch(record -> record instanceof ElectionAborted aborted
-                        && aborted.code().equals("CANDIDATE_CUT_OFF"));
-        long keys = old.node().keys();
-        cluster.healNetwork();
-        assertThat(cluster.runUntil(cluster::isReady, 20_000)).isTrue();
-        assertThat(cluster.primaryOf("s1")).isEqualTo(old);
-        assertThat(old.node().keys()).isEqualTo(keys);
     }
 
     /** The candidate is cut off in the moment of its promotion: nobody tells the old primary, whose pause runs out. */
@@ -409,7 +291,7 @@ class FoundBySeedsScenarioTest {
         assertThat(candidate.node().keys()).isEqualTo(105);
     }
 
-    private static void request(StagedCluster cluster, ElectionKind kind, long timeoutMillis) {
+    static void request(StagedCluster cluster, ElectionKind kind, long timeoutMillis) {
         cluster.request(new PromotionRequest(kind, "s1", Optional.empty(), timeoutMillis));
     }
 

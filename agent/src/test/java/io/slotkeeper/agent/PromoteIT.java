@@ -1,0 +1,144 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Which slots a real replica takes when it is promoted, whatever gossip has told it, and when it is not promoted. */
+class PromoteIT {
+    static Stream<RedisBinary> binaries() {
+        return AgentIT.binaries();
+    }
+
+    /** It follows a primary that has just taken over, and has heard only that the one before gave the slots up. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaThatKnowsNoOwnerOfItsSlotsTakesThem(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 2);
+                RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
+            harness.formPair();
+            String[] forget = Stream.concat(
+                            Stream.of("CLUSTER", "DELSLOTS"),
+                            SlotSet.all().stream().mapToObj(Integer::toString))
+                    .toArray(String[]::new);
+            assertThat(replica.command(forget)).isEqualTo("OK");
+            harness.done(1, new Order.Report());
+            harness.done(0, new Order.Fence());
+
+            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+
+            assertThat(promoted.text()).isEmpty();
+            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+            harness.awaitView(0, view -> view.role() == NodeRole.REPLICA);
+        }
+    }
+
+    /** It was told to follow a primary that died before it had told of its slots. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaTakesTheSlotsOfAnEarlierPrimaryAndNoneOfAnotherShards(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 3)) {
+            harness.formPair();
+            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitView(1, view -> view.knownNodes() == 3);
+            harness.done(1, new Order.Follow(harness.id(2)));
+            String run = harness.view(0).runId();
+            harness.redis.server(0).kill9();
+            harness.redis.server(2).kill9();
+
+            Order beside = new Order.Promote(
+                    SlotSet.parse("0-99"),
+                    SlotSet.parse("100-199"),
+                    0,
+                    "",
+                    run,
+                    LeaseTiming.defaults(),
+                    List.of(),
+                    List.of());
+            Awaitility.await()
+                    .until(() -> harness.order(1, beside).text().contains("has not heard yet that slots 0-99"));
+            assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
+
+            assertThat(harness.promoted(1, run).text()).isEmpty();
+            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+        }
+    }
+
+    /** It has heard that its primary follows another node, and not that it has taken over since. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaOfAReplicaTakesTheSlotsOfItsShard(RedisBinary binary) {
+        Assumptions.assumeFalse(binary.isValkey(), "Valkey lets no replica follow a replica");
+        try (AgentHarness harness = AgentHarness.of(binary, 3)) {
+            harness.formPair();
+            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitView(1, view -> view.knownNodes() == 3);
+            harness.done(1, new Order.Follow(harness.id(2)));
+            harness.awaitView(2, view -> view.viewDigest() == harness.view(0).viewDigest());
+            harness.done(2, new Order.Follow(harness.id(0)));
+            try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
+                Awaitility.await().until(() -> replica.clusterNodes().stream()
+                        .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
+            }
+            harness.done(1, new Order.Report());
+            assertThat(harness.view(1).primary()).contains(harness.id(2));
+
+            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+
+            assertThat(promoted.text()).isEmpty();
+            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+        }
+    }
+
+    /** A replica claims what it takes for its primary's, with a newer epoch; and offsets of two histories say nothing. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void isNotPromotedWithTheSlotsOfAnotherShardNorByTheOffsetOfAnotherHistory(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 2)) {
+            harness.formPair();
+            CommandReply greedy = harness.order(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
+            assertThat(greedy.result()).isEqualTo(Result.FAILED);
+            assertThat(greedy.text()).contains("has not heard yet that slots 100-200 belong to another shard");
+
+            CommandReply other = harness.order(
+                    1,
+                    promotion(harness, SlotSet.empty(), 1, "0".repeat(40)),
+                    new Guard(harness.term, "s1", 1, System.nanoTime() + 2_000_000_000L));
+            assertThat(other.result()).isEqualTo(Result.FAILED);
+            assertThat(other.text()).contains("of history 000");
+            assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
+
+            String history = harness.view(0).replicationId();
+            assertThat(harness.order(1, promotion(harness, SlotSet.empty(), 1, history))
+                            .result())
+                    .isEqualTo(Result.DONE);
+        }
+    }
+
+    /** A promise to the primary, whose lease may come late on a busy machine, is no obstacle to it. */
+    private static Order promotion(AgentHarness harness, SlotSet others, long offset, String history) {
+        return new Order.Promote(
+                SlotSet.all(),
+                others,
+                offset,
+                history,
+                harness.view(0).runId(),
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of());
+    }
+}

@@ -1,0 +1,88 @@
+package io.slotkeeper.coordinator.api;
+
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.LiveProgress;
+import io.slotkeeper.core.overview.NodeStatus;
+import io.slotkeeper.core.overview.ShardStatus;
+import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.Redundancy;
+import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+
+/** What a leader could say of a cluster in this state whose nodes are all up. */
+record FakeOverview(ClusterState state) {
+    ClusterOverview with(List<ClusterOverview.Pause> pauses, Optional<LiveProgress> progress) {
+        boolean ready = state.map().coversAllSlots();
+        return new ClusterOverview(
+                ready,
+                ready ? "active" : "gathering",
+                ready ? "All shards serve." : "Waiting for nodes to register.",
+                state.nodes().values().stream().map(this::statusOf).toList(),
+                state.map().shards().stream()
+                        .map(shard -> new ShardStatus(
+                                shard,
+                                List.of(new ShardStatus.Finding("REPLICA_LAGGING", "It lags.")),
+                                Optional.empty(),
+                                12,
+                                1000,
+                                1275))
+                        .toList(),
+                pauses,
+                progress,
+                List.of());
+    }
+
+    private NodeStatus statusOf(Node node) {
+        Optional<Shard> shard = state.map().shardOf(node.id());
+        boolean primary = shard.filter(s -> s.primary().equals(node)).isPresent();
+        return new NodeStatus(
+                node.agent(),
+                Optional.of(node),
+                shard.map(Shard::id),
+                primary ? "primary" : shard.isPresent() ? "replica" : "spare",
+                ProcessState.UP,
+                true,
+                40,
+                NodeProblem.NONE,
+                primary ? Optional.of(view(node)) : Optional.empty(),
+                primary ? 0 : -1,
+                false,
+                "");
+    }
+
+    private static NodeView view(Node node) {
+        return new NodeView(
+                node.id(),
+                "run",
+                "7.0.15",
+                NodeRole.PRIMARY,
+                Optional.empty(),
+                "repl",
+                4711,
+                true,
+                true,
+                3,
+                1,
+                SlotSet.empty(),
+                0,
+                2,
+                LooseEnds.NONE,
+                true,
+                false,
+                false,
+                true,
+                NodeConfig.DEFAULTS,
+                Redundancy.NONE,
+                Resumed.UNKNOWN);
+    }
+}

@@ -1,0 +1,53 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What one node believes and holds. */
+final class FakeSlots {
+    long configEpoch;
+    final SlotOwners owners = new SlotOwners();
+    final Map<Integer, NodeId> importing = new TreeMap<>();
+    final Map<Integer, NodeId> migrating = new TreeMap<>();
+    final Map<Integer, Long> keys = new TreeMap<>();
+    /** Keys that nobody is served: of slots that the node does not own. */
+    final Map<Integer, Long> copies = new TreeMap<>();
+    /** How often each slot has been written to, as far as its keys here know. */
+    final Map<Integer, Long> writes = new TreeMap<>();
+    /** Slots whose copy is complete; the node's writes wait. */
+    SlotSet finished = SlotSet.empty();
+
+    boolean ownsAll(SlotSet slots, NodeId owner) {
+        return slots.stream().allMatch(slot -> owner.equals(owners.get(slot)));
+    }
+
+    long held(int slot) {
+        return keys.getOrDefault(slot, 0L) + copies.getOrDefault(slot, 0L);
+    }
+
+    void giveAway(SlotSet slots, NodeId owner) {
+        slots.stream().forEach(slot -> {
+            owners.put(slot, owner);
+            if (keys.containsKey(slot)) {
+                copies.put(slot, keys.remove(slot));
+            }
+        });
+        finished = finished.minus(slots);
+    }
+
+    Result purge(NodeId id, SlotOrder.PurgeSlots order) {
+        if (order.slots().stream().anyMatch(slot -> id.equals(owners.get(slot)))) {
+            return new Result(false, "the node owns them", Map.of());
+        }
+        order.slots().stream().forEach(slot -> {
+            copies.remove(slot);
+            importing.remove(slot);
+        });
+        return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
+    }
+}

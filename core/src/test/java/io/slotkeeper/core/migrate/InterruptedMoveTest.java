@@ -1,0 +1,127 @@
+package io.slotkeeper.core.migrate;
+
+import static io.slotkeeper.core.fixture.Samples.AT;
+import static io.slotkeeper.core.fixture.Samples.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.context.OpenSlots;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.record.CustodyChanged;
+import io.slotkeeper.core.record.OperationChanged;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** No key is lost and no slot stays open when a move is aborted, loses a shard, or meets one by hand. */
+class InterruptedMoveTest extends MovedSlots {
+    @Property(tries = 200)
+    void anAbortEndsWithNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic) {
+        port.atomic = atomic;
+        port.begunByHand = begunByHand;
+        Random random = new Random(seed);
+        int abortAt = random.nextInt(60);
+        for (int i = 0; i < 5000 && operation().isLive(); i++) {
+            if (i == abortAt) {
+                port.apply(new OperationChanged(
+                        1,
+                        OperationState.RUNNING,
+                        new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""),
+                        AT));
+            }
+            migrator.attend();
+            port.step(random, 0.1);
+            checkAlways();
+        }
+        assertThat(operation().isLive()).as(tail()).isFalse();
+        checkClosed();
+    }
+
+    /** Its own keys, or such that somebody has moved by hand: they cannot be told from copies. */
+    @Property(tries = 100)
+    void anAbortEndsAlthoughTheTargetHadKeysBefore(@ForAll long seed) {
+        port.node(4).keys.put(3, 1L);
+        Random random = new Random(seed);
+        int abortAt = random.nextInt(30);
+        for (int i = 0; i < 3000 && operation().isLive(); i++) {
+            if (i == abortAt) {
+                change(OperationState.RUNNING, OperationState.ABORTING, "ABORT_REQUESTED");
+            }
+            migrator.attend();
+            port.step(random, 0);
+        }
+        assertThat(operation().isLive()).as(tail()).isFalse();
+        checkClosed();
+    }
+
+    @Property(tries = 200)
+    void aShardThatIsLostKeepsNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean source) {
+        port.begunByHand = begunByHand;
+        Random random = new Random(seed);
+        int loseAt = random.nextInt(60);
+        for (int i = 0; i < 5000 && operation().isLive(); i++) {
+            if (i == loseAt) {
+                lose(source ? "s1" : "s2", source ? "s2" : "s1");
+            }
+            migrator.attend();
+            port.step(random, 0.1);
+        }
+        assertThat(operation().isLive()).as(tail()).isFalse();
+        assertThat(operation().journal().windows()).isEmpty();
+    }
+
+    @Property(tries = 100)
+    void slotsThatSomebodyMovesByHandKeepTheirKeys(@ForAll long seed) {
+        Random random = new Random(seed);
+        int slot = 3;
+        int movedAt = random.nextInt(80);
+        boolean moved = false;
+        for (int i = 0; i < 5000 && operation().isLive(); i++) {
+            if (!moved && i >= movedAt && isWithSource(slot)) {
+                port.moveByHand(slot, id(1), id(4));
+                moved = true;
+            }
+            if (moved && i % 50 == 0) {
+                followNodes();
+            }
+            migrator.attend();
+            port.step(random, 0.05);
+            assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(tail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
+        }
+        checkMoved();
+    }
+
+    /** Writes do not wait for the moment in which it changes its owner. */
+    private boolean isWithSource(int slot) {
+        return port.state.map().shard("s1").orElseThrow().slots().contains(slot)
+                && id(1).equals(port.node(1).owners.get(slot))
+                && !port.node(1).finished.contains(slot);
+    }
+
+    /** As the leader does it when nodes have agreed for some seconds: never while a window has a slot that differs. */
+    private void followNodes() {
+        List<Shard> shards = port.state.map().shards().stream()
+                .map(shard -> shard.withSlots(port.owned(shard.primary())))
+                .toList();
+        SlotSet changed = shards.stream()
+                .map(shard -> shard.slots()
+                        .minus(port.state.map().shard(shard.id()).orElseThrow().slots()))
+                .reduce(SlotSet.empty(), SlotSet::union);
+        if (changed.isEmpty() || changed.intersects(OpenSlots.underMigration(port.state))) {
+            return;
+        }
+        port.apply(new CustodyChanged(
+                port.state.map().version(),
+                Charge.IN_CHARGE,
+                Charge.IN_CHARGE,
+                shards,
+                new TreeMap<>(),
+                new CustodyChanged.Note("FOREIGN_CHANGE", "Somebody moved a slot."),
+                AT));
+    }
+}
