@@ -154,7 +154,7 @@ public final class CommandExecutor {
     }
 
     private static Future<Outcome> refused(Refusal refusal) {
-        return Future.succeededFuture(new Outcome(refusal.result(), refusal.text(), -1, true));
+        return Future.succeededFuture(Outcome.refused(refusal).read());
     }
 
     private Future<Outcome> attempt(GuardedOrder command) {

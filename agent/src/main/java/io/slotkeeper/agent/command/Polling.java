@@ -10,7 +10,7 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Asks for {@code INFO replication} again and again, about every millisecond. */
+/** Asks for {@code INFO replication} again and again: the second time at once, then about every millisecond. */
 final class Polling {
     private final Vertx vertx;
     private final NodeCommands node;
@@ -27,12 +27,18 @@ final class Polling {
      */
     Future<InfoReply> until(Predicate<InfoReply> fits, long nanos) {
         long start = System.nanoTime();
-        return Retry.until(
-                () -> node.run(NodeRequests.INFO_REPLICATION)
-                        .map(Polling::parse)
-                        .map(info -> Optional.of(info)
-                                .filter(each -> fits.test(each) || System.nanoTime() - start >= nanos)),
-                () -> vertx.timer(1));
+        return until(info -> fits.test(info) || System.nanoTime() - start >= nanos);
+    }
+
+    /** The first answer that fits; each is tested once. */
+    Future<InfoReply> until(Predicate<InfoReply> fits) {
+        return ask().compose(first -> fits.test(first)
+                ? Future.succeededFuture(first)
+                : Retry.until(() -> ask().map(info -> Optional.of(info).filter(fits)), () -> vertx.timer(1)));
+    }
+
+    private Future<InfoReply> ask() {
+        return node.run(NodeRequests.INFO_REPLICATION).map(Polling::parse);
     }
 
     private static InfoReply parse(NodeReply reply) {

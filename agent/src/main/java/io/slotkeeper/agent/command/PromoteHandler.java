@@ -11,6 +11,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.core.decide.StreamDrain;
 import io.slotkeeper.core.decide.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
@@ -31,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Makes the node the primary of its shard: waits for the replication offset, then sends {@code CLUSTER FAILOVER TAKEOVER} and all
+ * Makes the node the primary of its shard: waits until it has read the replication stream, then sends {@code CLUSTER FAILOVER TAKEOVER} and all
  * questions of the verification as one pipeline, so that one round trip decides. Marks of open slots, and {@code CLUSTER FORGET} of former
  * primaries whose claims the node has not heard of, are in one transaction with it. What the node says afterwards counts, not what it
  * answered to the takeover: that makes repeating harmless.
@@ -84,13 +85,32 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     }
 
     private Future<Outcome> promote(Order.Promote order, Permit permit) {
-        if (order.minOffset() <= 0) {
-            return takeOver(order, permit);
-        }
         Optional<String> objection = guardian.objection(order);
         if (objection.isPresent()) {
             return promised(objection.get());
         }
+        return order.minOffset() > 0 ? afterOffset(order, permit) : afterDrain(order, permit);
+    }
+
+    /** A failover: nobody knows where the stream ends. */
+    private Future<Outcome> afterDrain(Order.Promote order, Permit permit) {
+        StreamDrain drain = new StreamDrain(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
+        return polling.until(info -> drain.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime()))
+                .compose(drained -> permit.refusal()
+                        .map(PromoteHandler::outdated)
+                        .map(Future::succeededFuture)
+                        .orElseGet(() -> takeOver(order, permit)));
+    }
+
+    /** The leader repeats an order whose outcome is unknown. A refusal for lateness would have it pass over a node that was only busy. */
+    private static Outcome outdated(Refusal refusal) {
+        return refusal.result() == Result.REFUSED_LATE
+                ? Outcome.unknown("the node did not answer in time")
+                : Outcome.refused(refusal);
+    }
+
+    /** A switchover. */
+    private Future<Outcome> afterOffset(Order.Promote order, Permit permit) {
         return polling.until(
                         info -> info.isPrimary() || hasReceived(info, order), permit.remainingNanos(LONGEST_WAIT_NANOS))
                 .compose(info -> {
@@ -104,8 +124,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                     }
                     Optional<Refusal> refusal = permit.refusal();
                     return refusal.isPresent()
-                            ? Future.succeededFuture(new Outcome(
-                                    refusal.get().result(), refusal.get().text(), -1, false))
+                            ? Future.succeededFuture(Outcome.refused(refusal.get()))
                             : takeOver(order, permit);
                 });
     }

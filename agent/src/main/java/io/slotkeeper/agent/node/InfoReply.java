@@ -82,6 +82,11 @@ public final class InfoReply {
         return isPrimary() ? ownOffset() : number("slave_repl_offset", 0);
     }
 
+    /** INFO replication of a replica: {@link #offset}, and what it has read of a command that is not whole yet. */
+    public long readOffset() {
+        return number("slave_read_repl_offset", offset());
+    }
+
     /** INFO replication: from where the node would count on as a primary. */
     long ownOffset() {
         return number("master_repl_offset", 0);

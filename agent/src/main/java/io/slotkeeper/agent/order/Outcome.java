@@ -2,6 +2,7 @@ package io.slotkeeper.agent.order;
 
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
 import java.util.List;
@@ -33,6 +34,10 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
         return failure instanceof NodeLostException
                 ? Future.failedFuture(failure)
                 : Future.succeededFuture(failed(failure.getMessage()));
+    }
+
+    public static Outcome refused(Refusal refusal) {
+        return new Outcome(refusal.result(), refusal.text(), -1, false);
     }
 
     public static Outcome unknown(String text) {

@@ -1,0 +1,133 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A replica that is told to take over while it reads nothing, as during a slow command or a fork. Node 1 follows node 0. */
+class BusyCandidateIT {
+    /** Several reads of the server. More need not fit into the replica's socket, and the host of a dead process may drop the rest. */
+    private static final int FEW_WRITES = 56;
+
+    private static final int MANY_WRITES = 3000;
+    private static final String VALUE = "x".repeat(1000);
+
+    private AgentHarness harness;
+    private RedisServer primary;
+    private RedisServer replica;
+    private int acknowledged;
+
+    static Stream<RedisBinary> binaries() {
+        return Stream.concat(RedisBinary.all(), Stream.of(RedisBinary.embedded()));
+    }
+
+    @AfterEach
+    void end() {
+        harness.close();
+    }
+
+    @Test
+    void itKeepsWhatItsDeadPrimaryHasSent() {
+        writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
+        primary.kill9();
+        Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
+
+        replica.sigcont();
+
+        assertPromotedWithAllKeys(reply);
+    }
+
+    /** Their link stays up. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void itKeepsWhatItsFencedPrimaryHasSent(RedisBinary binary) {
+        writeToAStoppedReplica(binary, MANY_WRITES);
+        harness.done(0, new Order.Fence());
+        Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
+
+        replica.sigcont();
+
+        assertPromotedWithAllKeys(reply);
+    }
+
+    /** The leader repeats an order whose outcome is unknown; after a failure it would pass the replica over. */
+    @Test
+    void anOrderThatExpiresMeanwhileIsToBeRepeated() {
+        writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
+        primary.kill9();
+        long deadline = System.nanoTime() + Duration.ofMillis(1500).toNanos();
+        Future<CommandReply> reply = promoteBefore(deadline);
+        await().until(() -> System.nanoTime() - deadline > 0);
+
+        replica.sigcont();
+
+        assertThat(AgentHarness.get(reply).result()).isEqualTo(Result.UNKNOWN);
+        try (RedisProbe node = new RedisProbe(replica.address())) {
+            assertThat(node.role().primary()).isFalse();
+        }
+        assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
+    }
+
+    private void writeToAStoppedReplica(RedisBinary binary, int writes) {
+        acknowledged = writes;
+        harness = AgentHarness.of(binary, 2, options -> options.withPersistence(false));
+        harness.formPair();
+        primary = harness.redis.server(0);
+        replica = harness.redis.server(1);
+        // An agent that has just started objects to every promotion.
+        assertThat(harness.promoted(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            node.command("SET", "k0", VALUE);
+            harness.awaitView(1, view -> view.keys() == 1);
+            replica.sigstop();
+            for (int i = 1; i < writes; i++) {
+                node.command("SET", "k" + i, VALUE);
+            }
+            // The server may answer a write before it passes it on, but not a command later.
+            node.command("PING");
+        }
+    }
+
+    /** Returns when the agent has begun: it takes orders as they come, and refuses one of an old term without asking its node. */
+    private Future<CommandReply> promoteBefore(long deadline) {
+        Future<CommandReply> reply =
+                harness.send(1, promotionOf(harness.view(1).runId()), new Guard(harness.term, "s1", 1, deadline));
+        harness.order(1, new Order.Report(), new Guard(harness.term - 1, "", 0, Long.MAX_VALUE));
+        return reply;
+    }
+
+    private Order promotionOf(String runId) {
+        return new Order.Promote(
+                SlotSet.all(),
+                SlotSet.empty(),
+                0,
+                runId,
+                harness.view(0).runId(),
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of());
+    }
+
+    private void assertPromotedWithAllKeys(Future<CommandReply> promised) {
+        CommandReply reply = AgentHarness.get(promised);
+        assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
+        assertThat(reply.report().view().orElseThrow().keys()).isEqualTo(acknowledged);
+    }
+}
