@@ -76,7 +76,9 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     public Future<Outcome> handle(Order.Promote order, Permit permit) {
         return unheard(order)
                 .compose(unheard -> unheard.isEmpty()
-                        ? (node.isViewFresh() && slotsOf(order, Takeover::added).isEmpty()
+                        ? (node.isViewFresh()
+                                                && slotsOf(takeover(order), Takeover::added)
+                                                        .isEmpty()
                                         ? Future.succeededFuture()
                                         : node.refresh())
                                 .compose(read -> promote(order, permit))
@@ -144,15 +146,16 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         if (!order.isFor(runId())) {
             return Future.succeededFuture(Outcome.failed("the node is not known to be the process that was chosen"));
         }
-        if (isUnaware(order)) {
+        Optional<Takeover> slots = takeover(order);
+        if (isUnaware(slots)) {
             // As a primary without slots it could only delete its keys.
             return Future.succeededFuture(Outcome.failed(
                     "the node has not heard yet that slots " + order.slots() + " are those of its primary"));
         }
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
-        boolean unannounced = !slotsOf(order, Takeover::added).isEmpty();
-        return send(order, permit)
+        boolean unannounced = !slotsOf(slots, Takeover::added).isEmpty();
+        return send(order, slots, permit)
                 .compose(replies ->
                         unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
                 .compose(replies -> {
@@ -168,17 +171,20 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     }
 
     /** Where scripts are not allowed, a shard with a primary is better than one without. */
-    private Future<List<NodeReply>> send(Order.Promote order, Permit permit) {
+    private Future<List<NodeReply>> send(Order.Promote order, Optional<Takeover> slots, Permit permit) {
         if (!mayBeValkey()) {
-            return node.runAndRead(takeOverRequests(order, TAKEOVER));
+            return node.runAndRead(takeOverRequests(order, slots, TAKEOVER));
         }
-        return node.runAndRead(takeOverRequests(order, UNREPLICATED_TAKEOVER)).compose(replies -> {
-            boolean again = takeover(order).isPresent()
-                    && order.isFor(runId())
-                    && permit.refusal().isEmpty()
-                    && guardian.objection(order).isEmpty();
-            return again ? node.runAndRead(takeOverRequests(order, TAKEOVER)) : Future.succeededFuture(replies);
-        });
+        return node.runAndRead(takeOverRequests(order, slots, UNREPLICATED_TAKEOVER))
+                .compose(replies -> {
+                    boolean again = takeover(order).isPresent()
+                            && order.isFor(runId())
+                            && permit.refusal().isEmpty()
+                            && guardian.objection(order).isEmpty();
+                    return again
+                            ? node.runAndRead(takeOverRequests(order, takeover(order), TAKEOVER))
+                            : Future.succeededFuture(replies);
+                });
     }
 
     private boolean mayBeValkey() {
@@ -225,10 +231,10 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      * The marks come with the promotion, in one step: a moved key must never look missing. A node that is promoted already has
      * them, and Valkey 9 ends by a failed assertion when a primary with replicas is told of slots within a transaction.
      */
-    private List<Request> takeOverRequests(Order.Promote order, Request takeover) {
+    private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = new ArrayList<>();
-        requests.addAll(SlotCommands.inParts("DELSLOTS", slotsOf(order, Takeover::disowned)));
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", slotsOf(order, Takeover::added)));
+        requests.addAll(SlotCommands.inParts("DELSLOTS", slotsOf(slots, Takeover::disowned)));
+        requests.addAll(SlotCommands.inParts("ADDSLOTS", slotsOf(slots, Takeover::added)));
         // Valkey would delete the keys of slots that it gets only afterwards.
         requests.add(mayBeValkey() ? requests.size() : 0, takeover);
         order.marks().forEach(mark -> mark.slots().stream()
@@ -276,22 +282,23 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         long start = System.nanoTime();
         return Retry.until(
                 () -> {
-                    SlotSet unheard = slotsOf(order, Takeover::foreign);
+                    Optional<Takeover> slots = takeover(order);
+                    SlotSet unheard = slotsOf(slots, Takeover::foreign);
                     long waited = System.nanoTime() - start;
                     boolean over = unheard.isEmpty()
-                            ? waited > LONGEST_UNAWARE_NANOS || !isUnaware(order)
+                            ? waited > LONGEST_UNAWARE_NANOS || !isUnaware(slots)
                             : waited > LONGEST_HEARSAY_NANOS;
                     return Future.succeededFuture(over ? Optional.of(unheard) : Optional.empty());
                 },
                 () -> node.refresh().compose(read -> vertx.timer(HEARSAY_POLL_MILLIS)));
     }
 
-    private boolean isUnaware(Order.Promote order) {
-        return takeover(order).filter(Takeover::isInVain).isPresent();
+    private static boolean isUnaware(Optional<Takeover> takeover) {
+        return takeover.filter(Takeover::isInVain).isPresent();
     }
 
-    private SlotSet slotsOf(Order.Promote order, Function<Takeover, SlotSet> which) {
-        return takeover(order).map(which).orElse(SlotSet.empty());
+    private static SlotSet slotsOf(Optional<Takeover> takeover, Function<Takeover, SlotSet> which) {
+        return takeover.map(which).orElse(SlotSet.empty());
     }
 
     /** By what the node has said last; empty when it is no replica. */

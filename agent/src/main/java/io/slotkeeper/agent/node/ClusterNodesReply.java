@@ -8,6 +8,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +39,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
 
     /** The line about the node that was asked. */
     public ClusterNodeLine myself() {
-        return lines.stream().filter(ClusterNodeLine::myself).findFirst().orElseThrow();
+        return first(ClusterNodeLine::myself).orElseThrow();
     }
 
     /**
@@ -60,7 +61,16 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
 
     /** The line about a node. */
     public Optional<ClusterNodeLine> node(NodeId id) {
-        return lines.stream().filter(line -> line.id().equals(id)).findFirst();
+        return first(line -> line.id().equals(id));
+    }
+
+    private Optional<ClusterNodeLine> first(Predicate<ClusterNodeLine> wanted) {
+        for (ClusterNodeLine line : lines) {
+            if (wanted.test(line)) {
+                return Optional.of(line);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Number of nodes it has shaken hands with, itself included. */

@@ -92,6 +92,9 @@ public final class SlotCommands {
 
     /** {@code CLUSTER} subcommands that take a list of slots, with so many slots each that no command is very long. */
     public static List<Request> inParts(String subcommand, SlotSet slots) {
+        if (slots.isEmpty()) {
+            return List.of();
+        }
         List<String> all = slots.stream().mapToObj(Integer::toString).toList();
         List<Request> requests = new ArrayList<>();
         for (int from = 0; from < all.size(); from += CHUNK) {

@@ -30,15 +30,21 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      */
     public SlotSet added() {
         boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
-        return claims.stream()
-                .filter(claim -> !untold || claim.intersects(order.others()))
-                .reduce(order.slots(), SlotSet::minus)
-                .union(ofUpperPrimary.intersect(order.slots()));
+        SlotSet free = order.slots();
+        for (SlotSet claim : claims) {
+            if (!untold || claim.intersects(order.others())) {
+                free = free.minus(claim);
+            }
+        }
+        return free.union(ofUpperPrimary.intersect(order.slots()));
     }
 
     /** Those of {@link #added} of which it has to forget the owner first. */
     public SlotSet disowned() {
-        return claims.stream().reduce(SlotSet.empty(), SlotSet::union).intersect(added());
+        SlotSet added = added();
+        return added.isEmpty()
+                ? added
+                : claims.stream().reduce(SlotSet.empty(), SlotSet::union).intersect(added);
     }
 
     /** Whether it would be a primary without any of the shard's slots, which can only delete its keys. */
