@@ -69,6 +69,7 @@
     <selenium.version>4.40.0</selenium.version>
     <preact.version>10.24.3</preact.version>
     <picocli.version>4.7.7</picocli.version>
+    <jna.version>5.19.1</jna.version>
     <jline.version>4.5.0</jline.version>
     <jedis.version>8.0.2</jedis.version>
     <!-- What that release of Jedis is built on. -->
@@ -312,6 +313,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public enum ServerClassPath {
     AGENT("ratis"),
-    COORDINATOR("vertx-redis-client");
+    COORDINATOR("vertx-redis-client|jna");
 
     private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
             + "|lettuce|reactor|jedis|embedded-redis|slotkeeper-(k8s|simulation|client)";

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.NodeProcess.Look;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -44,9 +45,13 @@ final class EndWatch {
         runId = Optional.of(run);
     }
 
-    /** The connection is no more. */
+    /** The connection is no more; a death that was seen counts on. */
     void disconnected() {
         runId = Optional.empty();
+    }
+
+    /** Another process has answered at the address. */
+    void connected() {
         endingNanos = OptionalLong.empty();
     }
 
@@ -58,15 +63,18 @@ final class EndWatch {
 
     /** Looks at the process. */
     void look(long now) {
-        runId.ifPresent(run -> lifeOfRun.apply(run).onSuccess(life -> {
-            if (life != Life.RUNNING && runId.equals(Optional.of(run))) {
-                endingNanos = life == Life.ENDING ? OptionalLong.of(now) : OptionalLong.empty();
-                found.accept(life);
-            }
-        }));
+        runId.ifPresent(run -> lifeOfRun.apply(run).onSuccess(life -> seen(new Look(run, life, now))));
     }
 
-    /** Whether the address is held by a process that will carry out no command any more. */
+    /** Somebody has looked at a process. */
+    void seen(Look look) {
+        if (look.life() != Life.RUNNING && runId.equals(Optional.of(look.runId()))) {
+            endingNanos = look.life() == Life.ENDING ? OptionalLong.of(look.nanos()) : OptionalLong.empty();
+            found.accept(look.life());
+        }
+    }
+
+    /** Whether the address has just been held by a process that will carry out no command any more. */
     boolean isEnding(long now) {
         return endingNanos.isPresent() && now - endingNanos.getAsLong() < VALID_NANOS;
     }

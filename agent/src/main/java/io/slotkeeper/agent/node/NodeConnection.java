@@ -23,6 +23,7 @@ import java.util.Optional;
  *
  * <pre>
  * connecting --answers--> open --breaks--> connecting (at once: a refused connection tells that the process is gone)
+ * open --breaks, and its process is known to be dead--> waiting 50 ms --> connecting
  * connecting --refused--> waiting {@code reconnect} --> connecting
  * connecting --fails otherwise just after a break--> connecting, at once for some attempts, then each time after 1 ms: a
  *     dying process may still take a connection and reset it
@@ -38,11 +39,16 @@ public final class NodeConnection implements NodeCommands {
         /** The connection is open; nothing was sent on it but PING. */
         void connected();
 
-        /** The open connection broke; the next attempt is on its way already. */
+        /** The open connection broke; the next attempt is on its way, or planned. */
         void broken();
 
         /** An attempt failed; the next one follows. */
         void failed(ConnectFailure failure, Throwable cause);
+
+        /** Whether the process at the other end is known to be dead, so that a refused connection would be no news. */
+        default boolean isKnownDead() {
+            return false;
+        }
 
         /** Whether another attempt is worth making now; if not, none is made before the next {@link #open()}. */
         default boolean needsConnection() {
@@ -243,6 +249,11 @@ public final class NodeConnection implements NodeCommands {
             leave();
             brokenAt = System.nanoTime();
             unclear = 0;
+            if (listener.isKnownDead()) {
+                later(FAILOVER_MILLIS);
+                listener.broken();
+                return;
+            }
             // The attempt is made before anyone is told, since its refusal is the news that matters.
             Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.refusal(address) : Optional.empty();
             if (refusal.isEmpty()) {

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * event                                              process
  * connection refused                                 GONE
  * connection breaks, or fails otherwise              UNKNOWN
- * a probe is open and the process is ending          GONE
- * a probe is open and the process has ended          as if the connection broke
+ * the process is seen ending                         GONE
+ * the process is seen to have ended                  as if the connection broke
  * probe answered                                     UP, or LOADING when the node says so
  * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
  * </pre>
@@ -98,7 +98,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.probe = new NodeProbe(settings);
         this.syncGuard = new SyncGuard(this, options.redis());
-        this.osProcess = new NodeProcess(vertx, options.timing());
+        this.osProcess = new NodeProcess(vertx, options.timing(), this::alarmed);
         this.end = new EndWatch(vertx, osProcess::life, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
@@ -110,6 +110,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     /** Closes the connection. */
     public Future<Void> stop() {
+        osProcess.close();
         return connection.close();
     }
 
@@ -245,6 +246,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public void connected() {
         listener.connected();
+        end.connected();
         obstacle = Optional.empty();
         process = ProcessState.UNKNOWN;
         answered = false;
@@ -253,6 +255,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         probe.newConnection();
         // A node that breaks off is told by broken().
         greet().onSuccess(done -> LOG.debug("The node at {} answers", options.redis()));
+    }
+
+    @Override
+    public boolean isKnownDead() {
+        return end.isEnding(System.nanoTime());
     }
 
     @Override
@@ -357,6 +364,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private long silentNanos(long now) {
         long since = openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst();
         return since == 0 ? 0 : silence.nanos(since, now);
+    }
+
+    private void alarmed(NodeProcess.Look look) {
+        end.seen(look);
     }
 
     private void died(Life life) {

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.process;
 
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,9 @@ public final class NodeProcess {
 
     private final Vertx vertx;
     private final HangVerdict verdict;
+    private final Consumer<Look> died;
+    private Optional<ExitAlarm> alarm = Optional.empty();
+    private boolean closed;
     private Optional<Found> found = Optional.empty();
     private boolean sampling;
 
@@ -49,7 +54,16 @@ public final class NodeProcess {
      */
     public record Introduction(String runId, long pid, int port, long upSeconds) {}
 
-    public NodeProcess(Vertx vertx, AgentTiming timing) {
+    /**
+     * What the process of a run was found to be.
+     *
+     * @param nanos {@link System#nanoTime()} before it was looked at
+     */
+    public record Look(String runId, Life life, long nanos) {}
+
+    /** @param died hears unasked that the process is dead, where the system tells of that ({@link ExitAlarm}) */
+    public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<Look> died) {
+        this.died = died;
         this.vertx = vertx;
         this.verdict =
                 new HangVerdict(timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
@@ -64,12 +78,35 @@ public final class NodeProcess {
         vertx.executeBlocking(() -> find(node), false)
                 .onSuccess(process -> {
                     found = process;
+                    process.filter(seen -> !closed).ifPresent(this::setAlarm);
                     LOG.debug(
                             "The process of the node on port {} is {}",
                             node.port(),
                             process.isPresent() ? "seen" : "not seen");
                 })
                 .onFailure(e -> LOG.warn("The process of the node on port {} cannot be looked up", node.port(), e));
+    }
+
+    private void setAlarm(Found process) {
+        Context context = vertx.getOrCreateContext();
+        alarm.ifPresent(ExitAlarm::cancel);
+        alarm = Optional.of(ExitAlarm.set(process.handle.pid(), () -> tellIfDead(process, context)));
+    }
+
+    private boolean tellIfDead(Found process, Context context) {
+        long now = System.nanoTime();
+        Look look = new Look(process.runId, lifeOf(process), now);
+        boolean dead = look.life() != Life.RUNNING;
+        if (dead) {
+            context.runOnContext(turn -> died.accept(look));
+        }
+        return dead;
+    }
+
+    /** Waits for no death any more. */
+    public void close() {
+        closed = true;
+        alarm.ifPresent(ExitAlarm::cancel);
     }
 
     private static Optional<Found> find(Introduction node) throws IOException {
@@ -136,9 +173,16 @@ public final class NodeProcess {
     /** How far the process of a run is from its end; {@link Life#RUNNING} when nobody can tell. Never fails. */
     public Future<Life> life(String runId) {
         return of(runId)
-                .compose(process -> vertx.executeBlocking(
-                        () -> stat(process).map(ProcessStat::life).orElse(Life.ENDED), false))
-                .otherwise(failure -> failure instanceof NoSuchFileException ? Life.ENDED : Life.RUNNING);
+                .compose(process -> vertx.executeBlocking(() -> lifeOf(process), false))
+                .otherwise(Life.RUNNING);
+    }
+
+    private static Life lifeOf(Found process) {
+        try {
+            return stat(process).map(ProcessStat::life).orElse(Life.ENDED);
+        } catch (IOException e) {
+            return e instanceof NoSuchFileException ? Life.ENDED : Life.RUNNING;
+        }
     }
 
     private static Optional<ProcessStat> stat(Found process) throws IOException {

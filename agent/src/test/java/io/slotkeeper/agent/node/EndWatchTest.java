@@ -50,10 +50,13 @@ class EndWatchTest {
     }
 
     @Test
-    void itEndsWithTheConnection() {
+    void itOutlastsTheConnectionUntilThereIsAnother() {
         look.complete(Life.ENDING);
-        watch.disconnected();
 
+        watch.disconnected();
+        assertThat(watch.isEnding(MILLIS)).isTrue();
+
+        watch.connected();
         assertThat(watch.isEnding(MILLIS)).isFalse();
     }
 

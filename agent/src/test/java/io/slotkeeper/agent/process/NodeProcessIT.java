@@ -31,10 +31,11 @@ class NodeProcessIT {
         Vertx vertx = Vertx.vertx();
         try (RedisServer server = new RedisServer(RedisBinary.find(), RedisServerOptions.in(directory, port)).start()) {
             server.awaitAnswering(Duration.ofSeconds(10));
-            NodeProcess process = new NodeProcess(vertx, AgentTiming.defaults());
+            NodeProcess process = new NodeProcess(vertx, AgentTiming.defaults(), dead -> {});
             process.introduced(new Introduction("run1", server.pid(), port, 3600));
 
             Awaitility.await().until(process::canKill);
+            process.close();
         } finally {
             FreePorts.release(port);
             vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);

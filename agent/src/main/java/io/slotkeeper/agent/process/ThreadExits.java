@@ -1,0 +1,100 @@
+package io.slotkeeper.agent.process;
+
+import com.sun.jna.LastErrorException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Waits for the exit of threads of other processes; see {@code PIDFD_THREAD} in pidfd_open(2). One thread waits and closes; any may cancel. */
+final class ThreadExits implements AutoCloseable {
+    private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
+    private static final Set<String> ARCHITECTURES = Set.of("amd64", "aarch64");
+    private static final int FOR_EVER = -1;
+
+    private final int cancellation;
+    private boolean closed;
+
+    private ThreadExits(int cancellation) {
+        this.cancellation = cancellation;
+    }
+
+    /** Fails with why this system cannot do it. */
+    static ThreadExits open() throws IOException {
+        if (!areToldHere()) {
+            throw new IOException("that needs Linux 6.9 or later on x86_64 or aarch64");
+        }
+        try {
+            return new ThreadExits(Libc.eventfd(0, Libc.EFD_CLOEXEC));
+        } catch (LastErrorException | LinkageError e) {
+            throw new IOException("JNA does not work here: " + e, e);
+        }
+    }
+
+    static boolean areToldHere() {
+        return areTold(System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
+    }
+
+    /** Whether a system of this kind tells of single threads. */
+    static boolean areTold(String system, String release, String architecture) {
+        Matcher numbers = RELEASE.matcher(release);
+        if (!system.equals("Linux") || !ARCHITECTURES.contains(architecture) || !numbers.lookingAt()) {
+            return false;
+        }
+        int major = Integer.parseInt(numbers.group(1));
+        return major > 6 || (major == 6 && Integer.parseInt(numbers.group(2)) >= 9);
+    }
+
+    /** Returns when one of the threads has exited, and at once after {@link #cancel}. Fails when one cannot be watched. */
+    void awaitAny(List<Long> threads) throws IOException {
+        List<Integer> descriptors = new ArrayList<>();
+        try {
+            for (long thread : threads) {
+                descriptors.add((int) Libc.syscall(Libc.SYS_PIDFD_OPEN, thread, Libc.PIDFD_THREAD));
+            }
+            poll(IntStream.concat(
+                            IntStream.of(cancellation), descriptors.stream().mapToInt(Integer::intValue))
+                    .flatMap(descriptor -> IntStream.of(descriptor, Libc.POLLIN))
+                    .toArray());
+        } catch (LastErrorException e) {
+            if (e.getErrorCode() != Libc.ESRCH) {
+                throw new IOException("its threads cannot be watched: " + e.getMessage(), e);
+            }
+        } finally {
+            for (int descriptor : descriptors) {
+                Libc.close(descriptor);
+            }
+        }
+    }
+
+    private static void poll(int[] entries) {
+        while (true) {
+            try {
+                Libc.poll(entries, entries.length / 2, FOR_EVER);
+                return;
+            } catch (LastErrorException e) {
+                if (e.getErrorCode() != Libc.EINTR) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Ends the present wait and all later ones. */
+    synchronized void cancel() {
+        if (!closed) {
+            Libc.write(cancellation, new long[] {1}, Long.BYTES);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            Libc.close(cancellation);
+        }
+    }
+}

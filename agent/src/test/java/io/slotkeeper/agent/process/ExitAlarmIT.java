@@ -1,0 +1,125 @@
+package io.slotkeeper.agent.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.agent.process.NodeProcess.Introduction;
+import io.slotkeeper.agent.process.NodeProcess.Look;
+import io.slotkeeper.testkit.Ballast;
+import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The death of a real server is told although nobody has a connection to it or asks for it. */
+class ExitAlarmIT {
+    private final Vertx vertx = Vertx.vertx();
+    private final List<Look> deaths = new CopyOnWriteArrayList<>();
+    private final NodeProcess process = new NodeProcess(vertx, AgentTiming.defaults(), deaths::add);
+    private RedisServer server;
+
+    @BeforeAll
+    static void needsANewKernel() {
+        assumeTrue(ThreadExits.areToldHere(), "only Linux 6.9 and later tells of the exit of a thread");
+    }
+
+    @BeforeEach
+    void prepare(@TempDir Path directory) {
+        server = new RedisServer(RedisBinary.find(), RedisServerOptions.in(directory, FreePorts.reserve()));
+    }
+
+    @AfterEach
+    void end() {
+        process.close();
+        server.close();
+        FreePorts.release(server.port());
+        vertx.close().await();
+    }
+
+    /** On a busy machine the alarm's thread may not be run in that time, so there are several attempts. */
+    @Test
+    void itComesWhileTheMemoryIsStillBeingFreed() {
+        assertThat(IntStream.range(0, 8).anyMatch(attempt -> killLarge("run" + attempt) == Life.ENDING))
+                .isTrue();
+    }
+
+    @Test
+    void eachRunIsToldOnceAndLeavesNothingOpen() {
+        for (String run : List.of("first", "second")) {
+            long pid = watch(run);
+            server.kill9();
+            server.onExit().join();
+            await().until(() -> !hasAlarm(pid));
+        }
+
+        await().untilAsserted(() -> assertThat(deaths).extracting(Look::runId).containsExactly("first", "second"));
+        await().until(() -> watchedThreads() == 0);
+    }
+
+    @Test
+    void aServerThatIsOnlyStoppedIsNotDead() {
+        long pid = watch("run");
+        server.sigstop();
+        server.sigcont();
+        server.awaitAnswering(Duration.ofSeconds(10));
+
+        process.close();
+
+        await().until(() -> !hasAlarm(pid) && watchedThreads() == 0);
+        assertThat(deaths).isEmpty();
+    }
+
+    private Life killLarge(String run) {
+        deaths.clear();
+        watch(run);
+        Ballast ballast = Ballast.on(server.address(), 256);
+        try (ballast) {
+            server.kill9();
+            server.onExit().join();
+        }
+        await().until(() -> !deaths.isEmpty());
+        return deaths.get(0).life();
+    }
+
+    private long watch(String run) {
+        long pid = server.start().awaitAnswering(Duration.ofSeconds(10)).pid();
+        process.introduced(new Introduction(run, pid, server.port(), 0));
+        await().until(() -> hasAlarm(pid) && watchedThreads() == 2);
+        return pid;
+    }
+
+    private static boolean hasAlarm(long pid) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("exit-alarm-" + pid));
+    }
+
+    private static long watchedThreads() throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return descriptors.filter(ExitAlarmIT::isPidfd).count();
+        }
+    }
+
+    private static boolean isPidfd(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString().contains("pidfd");
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+}
