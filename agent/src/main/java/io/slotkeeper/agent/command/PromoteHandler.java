@@ -11,7 +11,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotCommands;
-import io.slotkeeper.core.decide.StreamDrain;
+import io.slotkeeper.core.decide.CatchUp;
 import io.slotkeeper.core.decide.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
@@ -91,14 +91,14 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         if (objection.isPresent()) {
             return promised(objection.get());
         }
-        return order.minOffset() > 0 ? afterOffset(order, permit) : afterDrain(order, permit);
+        return order.minOffset() > 0 ? afterOffset(order, permit) : afterCatchUp(order, permit);
     }
 
     /** A failover: nobody knows where the stream ends. */
-    private Future<Outcome> afterDrain(Order.Promote order, Permit permit) {
-        StreamDrain drain = new StreamDrain(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
-        return polling.until(info -> drain.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime()))
-                .compose(drained -> permit.refusal()
+    private Future<Outcome> afterCatchUp(Order.Promote order, Permit permit) {
+        CatchUp catchUp = new CatchUp(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
+        return polling.until(info -> catchUp.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime()))
+                .compose(caughtUp -> permit.refusal()
                         .map(PromoteHandler::outdated)
                         .map(Future::succeededFuture)
                         .orElseGet(() -> takeOver(order, permit)));

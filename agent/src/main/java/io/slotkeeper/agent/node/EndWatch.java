@@ -76,6 +76,11 @@ final class EndWatch {
 
     /** Whether the address has just been held by a process that will carry out no command any more. */
     boolean isEnding(long now) {
-        return endingNanos.isPresent() && now - endingNanos.getAsLong() < VALID_NANOS;
+        return endingNanos.isPresent() && nanosSinceLook(now) < VALID_NANOS;
+    }
+
+    /** Since the process was last seen ending; 0 when it was not. */
+    long nanosSinceLook(long now) {
+        return now - endingNanos.orElse(now);
     }
 }

@@ -119,7 +119,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long now = System.nanoTime();
         long silent = silentNanos(now);
         if (end.isEnding(now)) {
-            return new NodeState(ProcessState.GONE, Math.max(1, silent / 1000), silent / 1000, problem, view);
+            long down = Math.max(silent, end.nanosSinceLook(now));
+            return new NodeState(ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problem, view);
         }
         boolean hangs = silent >= timing.hangAfter().toNanos();
         return new NodeState(

@@ -5,15 +5,15 @@ package io.slotkeeper.core.decide;
  * still in it. The server reads some kilobytes between two questions, so its offset moves as long as anything is left.
  *
  * <pre>
- * the link is down                              drained: the server has read up to its end
- * the first two answers are prompt and equal    drained
- * else, it is behind or was busy                drained after {@link #STILL_ANSWERS} equal answers: more may be on the network
- * the time is over                              as if drained: a fenced primary goes on sending the deletions of expired keys
+ * the link is down                              caught up: the server has read up to its end
+ * the first two answers are prompt and equal    caught up
+ * else, it is behind or was busy                caught up after {@link #STILL_ANSWERS} equal answers: more may be on the network
+ * the time is over                              as if caught up: a fenced primary goes on sending the deletions of expired keys
  * </pre>
  *
  * Reads no clock and does no I/O; belongs to one order to promote.
  */
-public final class StreamDrain {
+public final class CatchUp {
     /** The node is asked about every millisecond. */
     static final int STILL_ANSWERS = 20;
 
@@ -32,7 +32,7 @@ public final class StreamDrain {
      *
      * @param remainingNanos until the order expires; half of that is left for the takeover
      */
-    public StreamDrain(long remainingNanos, long now) {
+    public CatchUp(long remainingNanos, long now) {
         this.askedNanos = now;
         this.patienceNanos = Math.min(LONGEST_NANOS, remainingNanos / 2);
     }
