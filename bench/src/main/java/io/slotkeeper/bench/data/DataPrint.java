@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Type, value and remaining time of every key of a data set, to be compared before and after. The value counts as its
@@ -58,7 +59,7 @@ public final class DataPrint {
                 .sum();
     }
 
-    /** Writes a data set. */
+    /** Writes a data set; fails at a write that is refused, whose key would look lost. */
     public static void write(DataSet data, List<HostAndPort> nodes) {
         write(data, Pipelines.owners(nodes));
     }
@@ -83,7 +84,11 @@ public final class DataPrint {
                     sent++;
                 }
             }
-            primary.getMany(sent);
+            for (Object reply : primary.getMany(sent)) {
+                if (reply instanceof JedisDataException refusal) {
+                    throw refusal;
+                }
+            }
         });
     }
 
