@@ -32,6 +32,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     private final Map<Long, Runnable> ends = new TreeMap<>();
     private Supplier<Collection<String>> registered = List::of;
     private final Set<String> silent = new HashSet<>();
+    private final Set<String> drained = new HashSet<>();
     private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
@@ -167,6 +168,17 @@ public final class FakeCoordinators implements CoordinatorApi {
         switchovers.add(shard);
         shards.get(shard).remove(to);
         shards.get(shard).add(0, to);
+    }
+
+    /** The agents whose nodes are not promoted; tests add to it. */
+    public Set<String> drained() {
+        return drained;
+    }
+
+    @Override
+    public void undrain(String agent) {
+        refuseIfTold("OUTCOME_UNKNOWN");
+        drained.remove(agent);
     }
 
     @Override

@@ -20,6 +20,7 @@ public final class RestServer implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> bodies = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = new CopyOnWriteArraySet<>();
 
     private record Answer(int status, String body, Runnable then) {}
@@ -61,9 +62,15 @@ public final class RestServer implements AutoCloseable {
         return requests;
     }
 
+    /** Of the requests, in their order. */
+    public List<String> bodies() {
+        return bodies;
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
         requests.add(request);
+        bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                 .ifPresent(authorizations::add);
         Answer answer = answers.getOrDefault(

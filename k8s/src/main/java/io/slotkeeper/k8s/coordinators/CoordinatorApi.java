@@ -27,6 +27,13 @@ public interface CoordinatorApi {
     void switchover(String shard, String to);
 
     /**
+     * Lets the node of this agent be promoted again. Harmless when it is not drained.
+     *
+     * @throws CoordinatorsException as above
+     */
+    void undrain(String agent);
+
+    /**
      * Begins an operation. When the same one is under way or done already, it is refused.
      *
      * @param kind for example {@code add-shard}

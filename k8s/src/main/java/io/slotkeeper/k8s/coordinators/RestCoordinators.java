@@ -55,6 +55,11 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     @Override
+    public void undrain(String agent) {
+        post("/v1/nodes/" + agent + "/drain", JSON.createObjectNode().put("undo", true));
+    }
+
+    @Override
     public void begin(String kind, String shard, List<String> nodes, MigrationSpec migration) {
         ObjectNode body = JSON.createObjectNode()
                 .put("kind", kind)

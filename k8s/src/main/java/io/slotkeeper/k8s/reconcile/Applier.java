@@ -196,13 +196,23 @@ public final class Applier {
         String zone = Optional.ofNullable(machine)
                 .map(node -> node.getMetadata().getLabels().get(zoneLabel))
                 .orElse("unknown");
+        annotate(pod, Map.of(ResourceNames.ZONE, zone));
+    }
+
+    /** For a pod that has its zone, which an apply without it would remove. */
+    void annotateAgentRestarts(Pod pod, int restarts) {
+        String zone = pod.getMetadata().getAnnotations().get(ResourceNames.ZONE);
+        annotate(pod, Map.of(ResourceNames.ZONE, zone, ResourceNames.AGENT_RESTARTS, Integer.toString(restarts)));
+    }
+
+    private void annotate(Pod pod, Map<String, String> annotations) {
         Pod annotated = new PodBuilder()
                 .withNewMetadata()
                 .withName(pod.getMetadata().getName())
                 .withNamespace(pod.getMetadata().getNamespace())
                 // Of that very pod: an apply would otherwise try to make one that is gone.
                 .withUid(pod.getMetadata().getUid())
-                .withAnnotations(Map.of(ResourceNames.ZONE, zone))
+                .withAnnotations(annotations)
                 .endMetadata()
                 .build();
         unlessItChanged(() -> client.resource(annotated).patch(APPLY));

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * 2 read the password's Secret, ask the coordinators
  * 3 have changed settings declared that servers take while they run
  * 4 apply what is missing or differs, delete what is too much
- * 5 tell new pods their zone
+ * 5 tell new pods their zone, undo the drains that restarts of agents have left (PodUpkeep)
  * 6 take one step towards the size of the spec (ScalePlanner)
  * 7 when that asks nothing of the coordinators, replace at most a few outdated pods (RollPlanner)
  * 8 have the users of the spec declared
@@ -188,9 +188,9 @@ final class Reconciliation {
         usual.forEach(resource -> applier.apply(resource, live));
         coordinatorSet.ifPresent(set -> restart(restarts, set));
         surplus(wanted).forEach(applier::delete);
-        redisPods().stream()
-                .filter(Reconciliation::lacksZone)
-                .forEach(pod -> applier.annotateZone(pod, spec.placement().zoneLabel()));
+        PodUpkeep upkeep = new PodUpkeep(applier, redisPods());
+        upkeep.tellZones(spec.placement().zoneLabel());
+        view.ifPresent(known -> upkeep.undoDrainsOfRestartedAgents(coordinators.orElseThrow(), known));
         Scale scale = view.map(known -> scale(coordinators.orElseThrow(), known, sets))
                 .orElse(Scale.NONE);
         report.scaling(scale);
@@ -386,11 +386,5 @@ final class Reconciliation {
 
     private static boolean isComponent(Pod pod, String component) {
         return component.equals(pod.getMetadata().getLabels().get(ResourceNames.COMPONENT));
-    }
-
-    private static boolean lacksZone(Pod pod) {
-        return pod.getSpec().getNodeName() != null
-                && pod.getMetadata().getDeletionTimestamp() == null
-                && !pod.getMetadata().getAnnotations().containsKey(ResourceNames.ZONE);
     }
 }

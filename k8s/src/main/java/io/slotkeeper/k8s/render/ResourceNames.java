@@ -30,6 +30,8 @@ public record ResourceNames(String namespace, String cluster) {
     public static final String CORRECTED = "slotkeeper.io/corrected";
     /** Annotation of Redis pods: the failure domain of their machine. */
     public static final String ZONE = "slotkeeper.io/zone";
+    /** Annotation of Redis pods: how many restarts of their agent the operator has attended to. */
+    public static final String AGENT_RESTARTS = "slotkeeper.io/agent-restarts";
     /** Component of Redis pods. */
     public static final String REDIS = "redis";
     /** Component of coordinator pods. */

@@ -76,6 +76,13 @@ class RestCoordinatorsTest {
     }
 
     @Test
+    void aDrainIsUndoneByTheNameOfTheAgent() {
+        server.answer("POST /v1/nodes/demo-shard-0-1/drain", 200, "{}");
+        coordinators.undrain("demo-shard-0-1");
+        assertThat(server.bodies()).containsExactly("{\"undo\":true}");
+    }
+
+    @Test
     void aRefusedSwitchoverHasItsCodeAndText() {
         server.answer(
                 "POST /v1/shards/s1/switchover",

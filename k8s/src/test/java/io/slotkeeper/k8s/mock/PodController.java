@@ -55,6 +55,17 @@ public final class PodController {
         change(name, status -> status.setInitContainerStatuses(List.of(agent)));
     }
 
+    /** The agent of a pod that is there runs again, after so many restarts in all. */
+    public void restartAgent(String name, int restarts) {
+        Pod pod = client.pods().inNamespace("ns").withName(name).require();
+        pod.getStatus()
+                .setInitContainerStatuses(List.of(new ContainerStatusBuilder()
+                        .withName("agent")
+                        .withRestartCount(restarts)
+                        .build()));
+        client.resource(pod).updateStatus();
+    }
+
     /** The server of a pod that is there runs, and is not ready any more. */
     public void loseReadiness(String name) {
         change(name, status -> {});

@@ -1,0 +1,61 @@
+package io.slotkeeper.k8s.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.slotkeeper.k8s.FakeCoordinators;
+import io.slotkeeper.k8s.render.ResourceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PodUpkeepTest extends LooksAtACluster {
+    private static final String POD = "demo-shard-0-1";
+
+    @BeforeEach
+    void anAgentHasRunItsHookAndRestarted() {
+        coordinators = new FakeCoordinators("demo", 1, 2);
+        user("shards: 1");
+        settle();
+        coordinators.drained().add(POD);
+        pods.restartAgent(POD, 1);
+    }
+
+    @Test
+    void theDrainIsUndoneOnceForEachRestart() {
+        Map<String, String> before = uids();
+        look();
+        assertThat(coordinators.drained()).isEmpty();
+        assertThat(redisPods()).allSatisfy(pod -> assertThat(pod.getMetadata().getAnnotations())
+                .containsEntry(ResourceNames.ZONE, "zone-b"));
+
+        coordinators.drained().addAll(before.keySet());
+        look();
+        assertThat(coordinators.drained()).as("drained by hand").isEqualTo(before.keySet());
+
+        pods.restartAgent(POD, 2);
+        look();
+        assertThat(coordinators.drained()).containsExactly("demo-shard-0-0");
+        assertThat(uids()).isEqualTo(before);
+    }
+
+    @Test
+    void coordinatorsThatRefuseAreAskedAgain() {
+        coordinators.refuse(Optional.of("the leader has changed"));
+        look();
+        assertThat(coordinators.drained()).containsExactly(POD);
+        coordinators.refuse(Optional.empty());
+        look();
+        assertThat(coordinators.drained()).isEmpty();
+    }
+
+    @Test
+    void aPodThatEndsStaysDrained() {
+        List<Pod> ending = redisPods();
+        ending.forEach(pod -> pod.getMetadata().setDeletionTimestamp(now.toString()));
+        new PodUpkeep(new Applier(api.client()), ending).undoDrainsOfRestartedAgents(coordinators, coordinators.view());
+        assertThat(coordinators.drained()).containsExactly(POD);
+    }
+}
