@@ -134,6 +134,7 @@
               <target>
                 <java classname="io.slotkeeper.dist.Packages" classpathref="maven.compile.classpath" fork="true"
                       failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg file="${project.basedir}"/>
                   <arg value="${project.version}"/>
                 </java>

@@ -12,14 +12,12 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
-import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /** Files as they are to be installed. Of one build all bytes are the same, whenever and by whomever it is made. Used by one thread. */
 final class FileTree {
     static final int PROGRAM = 0755;
     static final int TEXT = 0644;
 
-    private static final int BEST = 9;
     private final SortedMap<String, Entry> entries = new TreeMap<>();
     private final long modifiedMillis;
 
@@ -82,10 +80,7 @@ final class FileTree {
 
     /** Writes a compressed archive, owned by root. */
     void writeTo(OutputStream out, String below) throws IOException {
-        GzipParameters parameters = new GzipParameters();
-        parameters.setCompressionLevel(BEST);
-        try (TarArchiveOutputStream tar =
-                new TarArchiveOutputStream(new GzipCompressorOutputStream(out, parameters), "UTF-8")) {
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(out), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             SortedMap<String, Entry> all = new TreeMap<>();
             entries.forEach((path, entry) -> {

@@ -1,27 +1,32 @@
 package io.slotkeeper.dist;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** A library of the class path, with its coordinates. */
 final class Library {
     /** Programs for other systems, and what only tests use. */
-    private static final String NOT_NEEDED = "(.*\\.(exe|dll|jnilib|dylib))|(redis-server-.*-(386|windows-.*))"
-            + "|(io/slotkeeper/testkit/net/(HostLoad|Switch|Subnet|TestNetwork|SmallDisk).*)";
+    private static final Pattern NOT_NEEDED =
+            Pattern.compile("(.*\\.(exe|dll|jnilib|dylib))|(redis-server-.*-(386|windows-.*))"
+                    + "|(io/slotkeeper/testkit/net/(HostLoad|Switch|Subnet|TestNetwork|SmallDisk).*)");
+
+    private static final Pattern NOTICE = Pattern.compile("(META-INF/)?(?<file>(LICENSE|NOTICE)[^/]*)");
 
     static final String OWN = "io.slotkeeper";
 
@@ -85,13 +90,13 @@ final class Library {
         }
         List<Library> all = new ArrayList<>();
         for (Path jar : jars) {
-            all.add(read(repository.relativize(jar), Files.readAllBytes(jar), licences));
+            all.add(read(repository.relativize(jar), jar, licences));
         }
         all.sort(Comparator.comparing(Library::file));
         return all;
     }
 
-    private static Library read(Path place, byte[] jar, Properties licences) throws IOException {
+    private static Library read(Path place, Path jar, Properties licences) throws IOException {
         String group = group(place);
         String licence = licences.getProperty(group, "");
         if (licence.isEmpty()) {
@@ -107,25 +112,19 @@ final class Library {
         return artifact + "-" + version + ".jar";
     }
 
-    private static byte[] pruned(byte[] jar, Map<String, byte[]> notices) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(jar.length);
-        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar));
-                ZipOutputStream out = new ZipOutputStream(bytes)) {
-            out.setLevel(9);
-            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                String name = entry.getName();
-                if (name.matches(NOT_NEEDED)) {
-                    continue;
+    /** Entries are copied as they are compressed. */
+    private static byte[] pruned(Path jar, Map<String, byte[]> notices) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipFile in = ZipFile.builder().setPath(jar).get();
+                ZipArchiveOutputStream out = new ZipArchiveOutputStream(bytes)) {
+            in.copyRawEntries(out, entry -> !NOT_NEEDED.matcher(entry.getName()).matches());
+            for (ZipArchiveEntry entry : Collections.list(in.getEntries())) {
+                Matcher notice = NOTICE.matcher(entry.getName());
+                if (notice.matches()) {
+                    try (InputStream text = in.getInputStream(entry)) {
+                        notices.put(notice.group("file"), text.readAllBytes());
+                    }
                 }
-                byte[] content = in.readAllBytes();
-                if (name.matches("(META-INF/)?(LICENSE|NOTICE)[^/]*")) {
-                    notices.put(name.substring(name.lastIndexOf('/') + 1), content);
-                }
-                ZipEntry copy = new ZipEntry(name);
-                copy.setTime(entry.getTime());
-                out.putNextEntry(copy);
-                out.write(content);
-                out.closeEntry();
             }
         }
         return bytes.toByteArray();
