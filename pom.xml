@@ -417,6 +417,9 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each directory of sources. -->
+            <compilerId>javac-with-errorprone</compilerId>
+            <proc>none</proc>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -426,16 +429,23 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <!-- Concatenation through invokedynamic costs its first use milliseconds, and a failover is often a first use. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-Xplugin:ErrorProne -Xep:ImmutableEnumChecker:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
+              <arg>-Xep:ImmutableEnumChecker:OFF</arg>
+              <arg>-XepDisableWarningsInGeneratedCode</arg>
+              <arg>-XepExcludedPaths:.*/target/.*</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-compiler-javac-errorprone</artifactId>
+              <version>2.15.0</version>
+            </dependency>
+            <dependency>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${errorprone.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -100,8 +100,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Beside Error Prone of the parent; it writes the benchmarks' harness and META-INF/BenchmarkList. -->
-          <annotationProcessorPaths combine.children="append">
+          <!-- Writes the benchmarks' harness and META-INF/BenchmarkList. -->
+          <proc combine.self="override"/>
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
