@@ -1,12 +1,14 @@
 package io.slotkeeper.k8s.mock;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.CustomResourceDefinitionContext;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
 import io.slotkeeper.k8s.api.CrdManifest;
@@ -19,13 +21,23 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An API server in this process: fabric8's mock with server-side apply, what kubectl needs, and the CRD installed. */
 public final class ApiServer implements AutoCloseable {
-    private static final CustomResourceDefinitionContext CLUSTERS =
-            CustomResourceDefinitionContext.fromCrd(CrdManifest.load());
+    /** For its parts, which only read it. */
+    static final CustomResourceDefinition CRD = CrdManifest.load();
+
+    /** Shared, since each learns the types of Kubernetes anew. */
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+
+    /** Kept, or its level would be forgotten. {@link #calls()} has what it would print. */
+    private static final Logger REQUEST_LOG = Logger.getLogger(MockWebServer.class.getName());
+
+    private static final CustomResourceDefinitionContext CLUSTERS = CustomResourceDefinitionContext.fromCrd(CRD);
 
     private final ApplyDispatcher dispatcher = new KubectlDispatcher();
     private final KubernetesMockServer server =
@@ -42,8 +54,10 @@ public final class ApiServer implements AutoCloseable {
                 .withPlural("servicemonitors")
                 .withScope("Namespaced")
                 .build());
+        REQUEST_LOG.setLevel(Level.WARNING);
         server.init();
-        client = server.createClient();
+        client = server.createClient(
+                (KubernetesClientBuilder builder) -> builder.withKubernetesSerialization(SERIALIZATION));
     }
 
     /** A client that nobody else closes. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionNames;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.slotkeeper.k8s.api.CrdManifest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,7 +48,7 @@ final class Discovery {
     private final Map<String, JsonNode> answers = new TreeMap<>();
 
     Discovery() {
-        CustomResourceDefinition crd = CrdManifest.load();
+        CustomResourceDefinition crd = ApiServer.CRD;
         DOCUMENTS.forEach((path, yaml) ->
                 answers.put(filled(path, crd), Serialization.unmarshal("--- " + filled(yaml, crd), JsonNode.class)));
         JsonNode schema =

@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceSubresourceScale;
-import io.slotkeeper.k8s.api.CrdManifest;
 
 /** The scale subresource as the CRD describes it. Immutable. */
 final class Scales {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CustomResourceSubresourceScale paths =
-            CrdManifest.load().getSpec().getVersions().get(0).getSubresources().getScale();
+            ApiServer.CRD.getSpec().getVersions().get(0).getSubresources().getScale();
 
     /** What {@code GET …/scale} answers. */
     String of(JsonNode resource) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
-import io.slotkeeper.k8s.api.CrdManifest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +18,7 @@ final class Tables {
     private static final Pattern FILTER = Pattern.compile("(.+)\\[\\?\\(@\\.(\\w+)==\"(.+)\"\\)]\\.(\\w+)");
 
     private final List<CustomResourceColumnDefinition> columns =
-            CrdManifest.load().getSpec().getVersions().get(0).getAdditionalPrinterColumns();
+            ApiServer.CRD.getSpec().getVersions().get(0).getAdditionalPrinterColumns();
 
     /** A table of one resource, or of the items of a list. */
     String of(JsonNode found) {
