@@ -26,6 +26,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -50,6 +51,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private volatile boolean leading;
     private volatile boolean closing;
+    private volatile boolean hasSnapshot;
     private volatile Optional<String> leader = Optional.empty();
 
     /** @param voters told who votes, whenever the log says it */
@@ -120,6 +122,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         if (snapshot == null) {
             return false;
         }
+        hasSnapshot = true;
         state = SnapshotFile.read(snapshot.getFile().getPath());
         setLastAppliedTermIndex(snapshot.getTermIndex());
         watermark.advance(snapshot.getIndex());
@@ -131,6 +134,15 @@ final class SlotMapStateMachine extends BaseStateMachine {
         return storage;
     }
 
+    /**
+     * A leader asks before each entry and heartbeat that it sends, and a storage without a snapshot lists its directory each time. Only a
+     * follower can find one there that this machine does not know.
+     */
+    @Override
+    public SnapshotInfo getLatestSnapshot() {
+        return leading && !hasSnapshot ? null : super.getLatestSnapshot();
+    }
+
     @Override
     public long takeSnapshot() throws IOException {
         TermIndex last = getLastAppliedTermIndex();
@@ -138,6 +150,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         SnapshotFile.write(file.toPath(), state);
         MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
+        hasSnapshot = true;
         return last.getIndex();
     }
 
