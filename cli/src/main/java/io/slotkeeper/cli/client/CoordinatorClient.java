@@ -11,14 +11,12 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLParameters;
 
 /**
  * Asks the coordinators over REST, one after the other until one answers. Reads are tried at every one. A change is
@@ -54,22 +52,13 @@ public final class CoordinatorClient {
     private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
         HttpClient.Builder http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        if (coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()))) {
-            return http.sslContext(unusable())
-                    .sslParameters(new SSLParameters())
-                    .build();
-        }
-        access.trust().ifPresent(http::sslContext);
+        trust(coordinators, access).ifPresent(http::sslContext);
         return http.build();
     }
 
-    /** Never initialised, so it makes no connection. The default one reads all authorities of the system first. */
-    private static SSLContext unusable() {
-        try {
-            return SSLContext.getInstance("TLS");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
+    private static Optional<SSLContext> trust(List<URI> coordinators, ClientAccess access) {
+        boolean plain = coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()));
+        return plain ? Optional.of(new NoTls()) : access.trust();
     }
 
     /** One client for each coordinator, which asks no other. */
@@ -88,7 +77,7 @@ public final class CoordinatorClient {
     Coordinators forStream() {
         Coordinators named = Coordinators.at(coordinators);
         Coordinators known = access.token().map(named::withToken).orElse(named);
-        return access.trust().map(known::withTrust).orElse(known);
+        return trust(coordinators, access).map(known::withTrust).orElse(known);
     }
 
     private Optional<String> authorization() {

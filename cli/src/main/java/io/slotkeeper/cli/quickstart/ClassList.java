@@ -24,7 +24,7 @@ record ClassList(List<String> lines) {
      */
     private static final Pattern OF_NO_COORDINATOR =
             Pattern.compile("@lambda-proxy io/slotkeeper/cli/Cli .*|(@lambda-proxy )?("
-                    + "io/slotkeeper/(agent|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
+                    + "io/slotkeeper/(agent|client|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
                     + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
                     + "|org/yaml/snakeyaml|com/fasterxml/jackson/dataformat"
                     + "|com/fasterxml/jackson/(annotation|databind(?!/node/(?!InternalNodeMapper)))"

@@ -5,6 +5,7 @@ import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.client.FollowedSlots;
 import io.slotkeeper.cli.client.Health;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
@@ -33,7 +35,7 @@ import redis.clients.jedis.HostAndPort;
 
 /**
  * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
- * switches over twice and loses its primaries, then stops. The classes that this loads go into archives: from these,
+ * switches over twice, loses its primaries and streams a change, then stops. The classes that this loads go into archives: from these,
  * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Each of
  * them has an archive of its own, since what is in it stays in memory.
  */
@@ -150,6 +152,15 @@ public final class RehearseCommand implements Callable<Integer> {
         for (int shard = 0; shard < SHARDS; shard++) {
             crash(client, shard, shards.path(shard).path("primary"));
         }
+        readOneChange(client);
+    }
+
+    private static void readOneChange(CoordinatorClient client) {
+        long before = Json.parse(client.get("/v1/slots")).path("version").asLong() - 1;
+        long deadline = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+        AtomicBoolean read = new AtomicBoolean();
+        new FollowedSlots(client, before, notice -> {})
+                .follow((frame, text) -> read.set(true), () -> read.get() || System.nanoTime() - deadline > 0);
     }
 
     /** Until the shard has another primary. */
