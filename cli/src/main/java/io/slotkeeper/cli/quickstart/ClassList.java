@@ -20,12 +20,15 @@ record ClassList(List<String> lines) {
 
     /**
      * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS, bind JSON to objects and
-     * write YAML; a coordinator reads that once at most. Any lambda of {@code Cli} would bring all commands along.
+     * write YAML; a coordinator reads that once at most. Any lambda of {@code Cli} would bring all commands along. What the stream needs
+     * is loaded when it has a subscriber.
      */
     private static final Pattern OF_NO_COORDINATOR =
             Pattern.compile("@lambda-proxy io/slotkeeper/cli/Cli .*|(@lambda-proxy )?("
                     + "io/slotkeeper/(agent|client|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
                     + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
+                    + "|io/netty/handler/(ssl|codec/(compression|http/websocketx))"
+                    + "|io/vertx/core/http/impl(?=/.*WebSocket)"
                     + "|org/yaml/snakeyaml|com/fasterxml/jackson/dataformat"
                     + "|com/fasterxml/jackson/(annotation|databind(?!/node/(?!InternalNodeMapper)))"
                     + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
