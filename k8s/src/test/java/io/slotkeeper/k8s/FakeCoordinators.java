@@ -33,6 +33,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     private Supplier<Collection<String>> registered = List::of;
     private final Set<String> silent = new HashSet<>();
     private final Set<String> drained = new HashSet<>();
+    private final List<String> undrainsAsked = new ArrayList<>();
     private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
@@ -175,8 +176,14 @@ public final class FakeCoordinators implements CoordinatorApi {
         return drained;
     }
 
+    /** The agents whose drains were to be undone, refused or not. */
+    public List<String> undrainsAsked() {
+        return undrainsAsked;
+    }
+
     @Override
     public void undrain(String agent) {
+        undrainsAsked.add(agent);
         refuseIfTold("OUTCOME_UNKNOWN");
         drained.remove(agent);
     }

@@ -44,15 +44,17 @@ final class PodUpkeep {
             }
             try {
                 coordinators.undrain(name);
+                applier.annotateAgentRestarts(pod, agentRestarts(pod));
             } catch (CoordinatorsException e) {
                 LOG.warn(
                         "{}/{} may be drained until the next look: {}",
                         pod.getMetadata().getNamespace(),
                         name,
                         e.getMessage());
-                return;
+                if (e.code().equals(CoordinatorsException.UNREACHABLE)) {
+                    return;
+                }
             }
-            applier.annotateAgentRestarts(pod, agentRestarts(pod));
         }
     }
 

@@ -52,6 +52,14 @@ class PodUpkeepTest extends LooksAtACluster {
     }
 
     @Test
+    void aRefusalAboutOnePodHoldsUpNoOther() {
+        pods.restartAgent("demo-shard-0-0", 1);
+        coordinators.refuse(Optional.of("not this node"));
+        look();
+        assertThat(coordinators.undrainsAsked()).containsExactlyInAnyOrder("demo-shard-0-0", POD);
+    }
+
+    @Test
     void aPodThatEndsStaysDrained() {
         List<Pod> ending = redisPods();
         ending.forEach(pod -> pod.getMetadata().setDeletionTimestamp(now.toString()));
