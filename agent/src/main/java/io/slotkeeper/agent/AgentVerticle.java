@@ -11,6 +11,7 @@ import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
 import io.slotkeeper.agent.lineage.DataWatch;
+import io.slotkeeper.agent.node.FirstAck;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -46,6 +47,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private NodeWatch node;
     private DataWatch data;
     private ReplicaAcks acks;
+    private FirstAck firstAck;
     private FencedImports imports;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
@@ -77,6 +79,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         node = new NodeWatch(vertx, options, settings, this);
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
         acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
+        firstAck = new FirstAck(new SideConnection(vertx, options));
         imports = new FencedImports(node);
         guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
@@ -130,6 +133,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .eventually(channel::stop)
                 .eventually(gate::stop)
                 .eventually(acks::stop)
+                .eventually(firstAck::stop)
                 .eventually(node::stop)
                 .eventually(() -> health.map(HealthServer::stop).orElse(Future.succeededFuture()));
     }
@@ -147,6 +151,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         heartbeats.stateRead();
         executor.stateRead();
         acks.stateRead(lastState);
+        firstAck.stateRead(lastState);
         imports.stateRead(lastState);
     }
 

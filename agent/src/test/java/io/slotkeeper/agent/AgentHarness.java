@@ -160,6 +160,15 @@ final class AgentHarness implements AutoCloseable {
 
     /** A primary with all slots and its replica, in sync. */
     void formPair() {
+        acquaintPair();
+        done(0, new Order.AllowSync());
+        done(1, new Order.Follow(id(0)));
+        awaitView(1, view -> view.synced() && view.linkUp() && view.clusterOk());
+        awaitView(1, view -> view.viewDigest() == view(0).viewDigest());
+    }
+
+    /** A primary with all slots and an empty node, which know each other. */
+    void acquaintPair() {
         awaitView(0, view -> true);
         awaitView(1, view -> true);
         for (int i = 0; i < 2; i++) {
@@ -171,10 +180,6 @@ final class AgentHarness implements AutoCloseable {
         done(1, meet);
         awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
         awaitView(1, view -> view.knownNodes() == 2);
-        done(0, new Order.AllowSync());
-        done(1, new Order.Follow(id(0)));
-        awaitView(1, view -> view.synced() && view.linkUp() && view.clusterOk());
-        awaitView(1, view -> view.viewDigest() == view(0).viewDigest());
     }
 
     Endpoint endpoint(int index) {

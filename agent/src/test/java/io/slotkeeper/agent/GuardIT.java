@@ -8,7 +8,6 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** Leases, endorsements, fences and kills beside real redis-server processes. */
 class GuardIT {
     private static final RedisBinary BINARY = RedisBinary.find();
-    private static final String SLOW_READ = "for i = 1, 2e7 do end";
 
     @Test
     void endorsementsOfTheReplicasAgentCarryOnWithoutAnyLease() {
@@ -197,29 +195,6 @@ class GuardIT {
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("1");
             harness.done(0, new Order.RequireReplicas(0));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
-        }
-    }
-
-    /** Each slow read delays the replica's timer, which then acknowledges only every few seconds. */
-    @Test
-    void replicaThatServesSlowReadsStaysInTime() {
-        try (AgentHarness harness = AgentHarness.of(BINARY, 2);
-                RedisProbe primary = new RedisProbe(harness.redis.server(0).address());
-                RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
-            harness.formPair();
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
-            harness.done(0, new Order.RequireReplicas(1));
-            replica.command("CONFIG", "SET", "hz", "100");
-
-            Awaitility.await("writes that are all accepted")
-                    .pollInterval(Duration.ofMillis(1))
-                    .during(Duration.ofSeconds(4))
-                    .atMost(Duration.ofSeconds(30))
-                    .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
-                    .until(() -> {
-                        replica.command("EVAL", SLOW_READ, "0");
-                        return primary.command("SET", "key", "value") != null;
-                    });
         }
     }
 

@@ -133,8 +133,8 @@ final class DrillRun {
     }
 
     /**
-     * Waits until every replica has acknowledged a write: after a full copy Redis calls a replica's link up for as much as a
-     * second before it sends it anything.
+     * Waits until every replica has acknowledged a write: after a full copy Redis calls a replica's link up
+     * before it sends it anything.
      */
     private void awaitReplicas(DrillTarget target) {
         int replicas = target.nodes().size() - 1;

@@ -1,0 +1,123 @@
+package io.slotkeeper.agent;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.Signals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What depends on a replica's acknowledgements, when its own timer is late. Node 1 follows node 0. */
+class ReplicaAcksIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private AgentHarness harness;
+    private RedisProbe primary;
+    private RedisProbe replica;
+
+    /** Redis 8 sends the writes beside the copy. */
+    static Stream<RedisBinary> binaries() {
+        return Stream.concat(RedisBinary.all(), Stream.of(RedisBinary.embedded()))
+                .filter(binary -> binary.isValkey() || binary.major() < 8);
+    }
+
+    @AfterEach
+    void end() {
+        primary.close();
+        replica.close();
+        harness.close();
+    }
+
+    /** Each slow command delays the replica's timer, which then acknowledges only every few seconds. */
+    @Test
+    void replicaThatServesSlowCommandsStaysInTime() {
+        start(RedisBinary.find());
+        harness.formPair();
+        harness.done(0, new Order.RequireReplicas(1));
+        replica.command("CONFIG", "SET", "hz", "100");
+
+        await("writes that are all accepted")
+                .pollInterval(Duration.ofMillis(1))
+                .during(Duration.ofSeconds(4))
+                .atMost(PATIENCE)
+                .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
+                .until(() -> {
+                    replica.command("DEBUG", "SLEEP", "0.1");
+                    return primary.command("SET", "key", "value") != null;
+                });
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void writesReachAReplicaThatAcknowledgedItsCopyTooEarly(RedisBinary binary) throws IOException {
+        start(binary);
+        long child = copyByAChildThatIsStoppedBeforeItsEnd();
+        try {
+            harness.awaitView(1, NodeView::linkUp);
+            replica.command("DEBUG", "PAUSE-CRON", "1");
+            primary.command("SET", "after", "the copy");
+        } finally {
+            Signals.send("CONT", child);
+        }
+
+        harness.awaitView(1, view -> view.keys() == 2);
+        await("the end of the agent's asking").atMost(PATIENCE).until(() -> !isAsked());
+    }
+
+    private boolean isAsked() {
+        return replica.command("CLIENT", "LIST", "TYPE", "normal").toString().contains("cmd=replconf");
+    }
+
+    /** The child ends when its server has read all from it: while that is stopped, it can be caught in between. */
+    private long copyByAChildThatIsStoppedBeforeItsEnd() throws IOException {
+        RedisServer server = harness.redis.server(0);
+        Path log = server.options().directory().resolve("redis.log");
+        harness.acquaintPair();
+        primary.command("SET", "before", "the copy");
+        primary.command("CONFIG", "SET", "rdb-key-save-delay", "900000");
+        harness.done(0, new Order.AllowSync());
+        harness.done(1, new Order.Follow(harness.id(0)));
+        await("a copy").atMost(PATIENCE).until(() -> !primary.info("total_forks")
+                .equals("0"));
+        server.sigstop();
+        try {
+            assumeFalse(Files.readString(log).contains("done reading from pipe"), "too busy to catch the child");
+            long child = ProcessHandle.of(server.pid())
+                    .orElseThrow()
+                    .children()
+                    .findAny()
+                    .orElseThrow()
+                    .pid();
+            await("the child's last words").atMost(PATIENCE).until(() -> Files.readString(log)
+                    .contains(child + ":C"));
+            Signals.send("STOP", child);
+            return child;
+        } finally {
+            server.sigcont();
+        }
+    }
+
+    private void start(RedisBinary binary) {
+        String debugging = binary.major() >= 7 ? "enable-debug-command local" : "";
+        harness = new AgentHarness(
+                binary, 2, options -> options.withPersistence(false).withLine(debugging));
+        // An agent that never had a lease fences nothing, however busy the machine is.
+        harness.granting = false;
+        harness.startAgent(harness.options(0));
+        harness.startAgent(harness.options(1));
+        primary = new RedisProbe(harness.redis.server(0).address());
+        replica = new RedisProbe(harness.redis.server(1).address());
+    }
+}
