@@ -39,7 +39,8 @@ class AdoptIT implements PrintLogs.Source {
     @Test
     void aRunningClusterIsTakenOverAndHandedBackUnderLoad() {
         // Six agents in one cold JVM do all at once here, and on a busy machine that takes longer than a usual lease.
-        SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
+        SystemOptions options =
+                SystemOptions.of("adopt", 3, 1).inOneJvm().withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
         try (SystemCluster beside = SystemCluster.beside(running.group(), options)) {
             cluster = beside;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -45,21 +46,31 @@ final class AgentJvms implements AutoCloseable {
 
     /** Starts all. */
     void start() {
+        if (options.agentsApart()) {
+            for (int i = 0; i < options.nodes(); i++) {
+                start(enlist(i), redis.server(i));
+            }
+        } else {
+            List<String> heap = List.of("-Xmx" + (32 + 16 * options.nodes()) + "m");
+            startIn(words -> JavaProcess.together(logs.resolve("agents.log"), heap, words));
+        }
+    }
+
+    /** Starts all in one JVM, which is made from the words of them all. */
+    void startIn(Function<List<String>, JavaProcess> jvm) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < options.nodes(); i++) {
-            String name = "a" + (i + 1);
-            servers.put(name, redis.server(i));
-            if (options.agentsApart()) {
-                start(name, redis.server(i));
-            } else {
-                all.addAll(words(name, i, nodeWords(redis.server(i))));
-            }
+            all.addAll(words(enlist(i), i, nodeWords(redis.server(i))));
         }
-        if (!options.agentsApart()) {
-            List<String> heap = List.of("-Xmx" + (32 + 16 * options.nodes()) + "m");
-            JavaProcess together = JavaProcess.agents(logs.resolve("agents.log"), heap, all);
-            servers.keySet().forEach(name -> jvms.put(name, together));
-        }
+        JavaProcess together = jvm.apply(all);
+        servers.keySet().forEach(name -> jvms.put(name, together));
+    }
+
+    /** Takes a node among {@link #servers}, and returns the name of its agent. */
+    private String enlist(int index) {
+        String name = "a" + (index + 1);
+        servers.put(name, redis.server(index));
+        return name;
     }
 
     private void start(String name, RedisServer server) {
@@ -129,7 +140,7 @@ final class AgentJvms implements AutoCloseable {
 
     private List<String> words(String name, int index, List<String> words) {
         List<String> all = new ArrayList<>(List.of(
-                AgentsMain.AGENT,
+                "agent",
                 "--name=" + name,
                 "--host=" + options.places().address(name),
                 "--zone=z" + (index % 2),

@@ -67,7 +67,8 @@ class BackupIT {
             assertThat(Files.readString(backup.resolve("manifest.json"))).contains("\"primary\"", "\"replica\"");
             assertThat(cluster.cli("backup", "--to=" + backup).err()).contains("holds a backup already");
 
-            try (SystemCluster other = SystemCluster.start(SystemOptions.of("restored", 2, 0))) {
+            try (SystemCluster other =
+                    SystemCluster.start(SystemOptions.of("restored", 2, 0).inOneJvm())) {
                 refuseWhatCannotBeUsed(other, backup);
                 CommandResult restored = other.cli("restore", backup.toString());
                 assertThat(restored.code()).as(restored.toString()).isZero();

@@ -86,6 +86,15 @@ final class CoordinatorJvms implements AutoCloseable {
         ports.keySet().forEach(id -> jvms.put(id, start(id, List.of())));
     }
 
+    /** Starts all in one JVM, beside the agents of these words. */
+    JavaProcess startBeside(List<String> agents) {
+        List<String> all = new ArrayList<>(agents);
+        ports.keySet().forEach(id -> all.addAll(words(id)));
+        JavaProcess together = JavaProcess.together(logs.resolve("all.log"), HEAP, all);
+        ports.keySet().forEach(id -> jvms.put(id, together));
+        return together;
+    }
+
     /** Starts a coordinator of the group with more words than usual; the later ones count. Its end is the test's business. */
     JavaProcess start(String id, List<String> more) {
         List<String> words = new ArrayList<>(words(id));

@@ -59,10 +59,10 @@ final class JavaProcess implements AutoCloseable {
         start();
     }
 
-    /** Starts several {@code slotkeeper agent …} in one JVM. */
-    static JavaProcess agents(Path log, List<String> heap, List<String> words) {
+    /** Starts several agents or coordinators in one JVM. */
+    static JavaProcess together(Path log, List<String> heap, List<String> words) {
         List<String> command = SlotkeeperJvm.withTests(withStack(heap));
-        command.add(AgentsMain.class.getName());
+        command.add(PartsMain.class.getName());
         return started(new JavaProcess(List.of(), command, words, log));
     }
 

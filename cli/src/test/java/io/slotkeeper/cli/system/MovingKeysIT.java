@@ -223,6 +223,7 @@ class MovingKeysIT {
     @Test
     void redis62NodesWithAPasswordGiveAndTakeKeys() {
         SystemOptions options = SystemOptions.of("move62", 2, 0)
+                .inOneJvm()
                 .withBinary(RedisBinary.embedded())
                 .withPassword("correct-horse");
         try (SystemCluster cluster = SystemCluster.start(options)) {

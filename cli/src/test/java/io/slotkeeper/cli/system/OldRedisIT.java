@@ -30,7 +30,8 @@ class OldRedisIT implements PrintLogs.Source {
     void start() {
         RedisBinary embedded = RedisBinary.embedded();
         assertThat(embedded.version()).startsWith("6.2");
-        cluster = SystemCluster.start(SystemOptions.of("redis62", 2, 1).withBinary(embedded));
+        cluster =
+                SystemCluster.start(SystemOptions.of("redis62", 2, 1).inOneJvm().withBinary(embedded));
     }
 
     @AfterAll

@@ -18,7 +18,8 @@ class ScalingIT {
 
     @Test
     void shardsAndReplicasComeAndGoUnderLoad() {
-        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("scaling", 2, 1));
+        try (SystemCluster cluster =
+                        SystemCluster.start(SystemOptions.of("scaling", 2, 1).inOneJvm());
                 CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE).start(1, SLOTS, 300, 3)) {
             cluster.agents().addNode("a5");
             cluster.agents().addNode("a6");

@@ -34,8 +34,10 @@ class SecuredIT implements PrintLogs.Source {
 
     @BeforeAll
     void start() {
-        cluster = SystemCluster.start(
-                SystemOptions.of("secured", 1, 2).withPassword(SECRET).withUnixSockets());
+        cluster = SystemCluster.start(SystemOptions.of("secured", 1, 2)
+                .inOneJvm()
+                .withPassword(SECRET)
+                .withUnixSockets());
     }
 
     @AfterAll

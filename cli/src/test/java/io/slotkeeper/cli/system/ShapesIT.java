@@ -10,6 +10,7 @@ class ShapesIT {
     void formServeAndAreCleanForRedisCli(int shards, int replicas) {
         // Ten agents share one JVM, which is still cold: on a busy machine their first renewals take seconds.
         SystemOptions options = SystemOptions.of("shape-" + shards + "x" + replicas, shards, replicas)
+                .inOneJvm()
                 .withCoordinatorFlags("--lease=10s");
         try (SystemCluster cluster = SystemCluster.start(options)) {
             ClusterChecks.assertServes(cluster, shards, replicas);

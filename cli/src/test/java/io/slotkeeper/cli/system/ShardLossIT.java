@@ -14,8 +14,9 @@ class ShardLossIT {
 
     @Test
     void slotsOfALostShardAreServedByTheOtherAndItsNodeTakesNothingBack() {
-        SystemOptions options =
-                SystemOptions.of("lost", 2, 0).withCoordinatorFlags("--shard-lost=reassign", "--reassign-after=5s");
+        SystemOptions options = SystemOptions.of("lost", 2, 0)
+                .inOneJvm()
+                .withCoordinatorFlags("--shard-lost=reassign", "--reassign-after=5s");
         try (SystemCluster cluster = SystemCluster.start(options)) {
             String lost = cluster.primary("s2");
             String heir = cluster.primary("s1");

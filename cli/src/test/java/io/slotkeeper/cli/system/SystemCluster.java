@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A whole cluster of real processes: redis-servers, a JVM for every coordinator, and one for every agent or for all, on free loopback
+ * A whole cluster of real processes: redis-servers, and JVMs that coordinators and agents have alone or share, on free loopback
  * ports. The output of the JVMs is kept below {@code target/system-logs}. Not thread-safe.
  */
 final class SystemCluster extends ClusterByRest implements AutoCloseable {
@@ -59,8 +59,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     static SystemCluster start(SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options);
         try {
-            cluster.coordinators.start();
-            cluster.agents.start();
+            cluster.startJvms();
             cluster.awaitHealthy(START);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
@@ -73,8 +72,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     /** Starts agents and coordinators beside nodes that run already; they form nothing, and nothing is waited for. */
     static SystemCluster beside(LocalRedisGroup running, SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options, running);
-        cluster.coordinators.start();
-        cluster.agents.start();
+        cluster.startJvms();
         return cluster;
     }
 
@@ -84,6 +82,15 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         cluster.coordinators.start();
         cluster.awaitCoordinators();
         return cluster;
+    }
+
+    private void startJvms() {
+        if (options.oneJvm()) {
+            agents.startIn(coordinators::startBeside);
+        } else {
+            coordinators.start();
+            agents.start();
+        }
     }
 
     // --- Parts ----------------------------------------------------------------------------------------------------

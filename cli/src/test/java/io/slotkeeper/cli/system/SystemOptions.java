@@ -22,6 +22,7 @@ final class SystemOptions implements Cloneable {
     private int coordinators = 1;
     private Places places = Places.LOOPBACK;
     private boolean agentsApart;
+    private boolean oneJvm;
     private Release release = Release.THIS;
     private List<String> coordinatorFlags = List.of();
     private List<String> agentFlags = List.of();
@@ -82,6 +83,11 @@ final class SystemOptions implements Cloneable {
     /** Every agent has a process of its own, as in production: for tests that kill or stop one. */
     SystemOptions withAgentsApart() {
         return with(copy -> copy.agentsApart = true);
+    }
+
+    /** Coordinators and agents share a process on loopback: for tests that kill or stop none of them. */
+    SystemOptions inOneJvm() {
+        return with(copy -> copy.oneJvm = true);
     }
 
     /** Whose processes it begins with; also those of the agents are apart then. */
@@ -145,6 +151,10 @@ final class SystemOptions implements Cloneable {
     /** Hosts of their own need processes of their own. */
     boolean agentsApart() {
         return agentsApart || places.network().isPresent();
+    }
+
+    boolean oneJvm() {
+        return oneJvm;
     }
 
     Release release() {

@@ -37,7 +37,7 @@ class TlsIT implements PrintLogs.Source {
     @BeforeAll
     void start(@TempDir Path directory) {
         assumeTrue(RedisBinary.find().hasTls(), "this redis-server was built without TLS");
-        cluster = SystemCluster.start(SystemOptions.of("tls", 2, 1).withTls(Certificates.in(directory)));
+        cluster = SystemCluster.start(SystemOptions.of("tls", 2, 1).inOneJvm().withTls(Certificates.in(directory)));
     }
 
     @AfterAll

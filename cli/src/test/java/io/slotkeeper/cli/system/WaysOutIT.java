@@ -87,7 +87,8 @@ class WaysOutIT {
     /** As on a full disk: the dump cannot be written, and the server refuses writes with MISCONF. */
     @Test
     void aPrimaryThatCannotSaveHandsOverWithAllItsData() throws IOException {
-        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("full", 1, 1))) {
+        try (SystemCluster cluster =
+                SystemCluster.start(SystemOptions.of("full", 1, 1).inOneJvm())) {
             String primary = cluster.primary("s1");
             String replica = cluster.replicas("s1").get(0);
             long since = cluster.historyEnd();
