@@ -1,0 +1,161 @@
+package io.slotkeeper.cli.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * The source has given a slot away, and the target has not taken it. No signal meets the moment between their two {@code EXEC}, so the
+ * target is made to refuse its own, and every other way to take the slot.
+ */
+@ExtendWith(PrintLogs.class)
+class HalfSwitchIT implements PrintLogs.Source {
+    private static final int SLOT = 700;
+    private static final List<String> MOVING = keysOf(SLOT);
+    private static final List<String> STAYING = keysOf(16_000);
+    private static final String KEY = "{" + HashTags.forSlot(SLOT) + "}";
+
+    private SystemCluster cluster;
+
+    /** What becomes of the target then. */
+    enum Fate {
+        RESTARTS_FROM_A_DUMP,
+        RESTARTS_EMPTY_BESIDE_A_REPLICAS_DUMP,
+        DIES_WITH_THE_SOURCE
+    }
+
+    @BeforeEach
+    void start() {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(binary.major() >= 7 && !binary.isValkey(), "needs Redis 7 or later, to deny a subcommand");
+        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, 1).inOneJvm());
+    }
+
+    @AfterEach
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theMoveEndsWithAllKeys(Fate fate) {
+        String source = cluster.primary("s1");
+        String target = cluster.primary("s2");
+        String replica = cluster.replicas("s2").get(0);
+        fill(source, MOVING);
+        fill(target, STAYING);
+        String operation = switchByHalf(source, target);
+
+        switch (fate) {
+            case DIES_WITH_THE_SOURCE -> kill(source, target);
+            case RESTARTS_FROM_A_DUMP -> restartWithADumpOf(target, replica);
+            case RESTARTS_EMPTY_BESIDE_A_REPLICAS_DUMP -> restartWithADumpOf(replica, target);
+        }
+        writeAsSoonAsPossible(target, replica);
+
+        Await.until(
+                SystemCluster.SOON,
+                () -> cluster.rest().get(operation).toString(),
+                () -> cluster.rest().get(operation).path("state").asText().equals("done"));
+        try (RedisProbe owner = cluster.probe(cluster.primary("s2"))) {
+            assertThat(owner.get(MOVING)).isEqualTo(MOVING);
+            assertThat(owner.get(STAYING)).isEqualTo(STAYING);
+        }
+    }
+
+    private static List<String> keysOf(int slot) {
+        return IntStream.range(0, 90)
+                .mapToObj(i -> i + "{" + HashTags.forSlot(slot) + "}")
+                .toList();
+    }
+
+    /** Each key holds its name. */
+    private void fill(String agent, List<String> keys) {
+        try (RedisProbe node = cluster.probe(agent)) {
+            Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, key));
+            String[] words = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
+            // On a busy machine a lease may come late.
+            Awaitility.await()
+                    .atMost(SystemCluster.SOON)
+                    .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
+                    .until(() -> node.command(words).equals("OK"));
+            Await.until(SystemCluster.SOON, () -> "the replica of " + agent, () -> node.command("WAIT", "1", "500")
+                    .equals(1L));
+        }
+    }
+
+    private void kill(String... agents) {
+        Stream.of(agents).forEach(agent -> cluster.server(agent).kill9());
+    }
+
+    private void restartWithADumpOf(String saved, String other) {
+        try (RedisProbe node = cluster.probe(saved)) {
+            node.command("SAVE");
+        }
+        // Or the one that dies last would be promoted.
+        cluster.server(saved).sigstop();
+        kill(other, saved);
+        cluster.server(other).restart();
+        cluster.server(saved).restart();
+    }
+
+    /** An owner without any key of the slot would get all from the source anyway. */
+    private void writeAsSoonAsPossible(String... agents) {
+        Awaitility.await()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(SystemCluster.SOON)
+                .until(() -> Stream.of(agents).anyMatch(this::takesAWrite));
+    }
+
+    private boolean takesAWrite(String agent) {
+        try (RedisProbe node = cluster.probe(agent)) {
+            return node.command("SET", KEY, "new").equals("OK");
+        } catch (JedisException refused) {
+            return false;
+        }
+    }
+
+    /** Returns the path of the operation, when each of the two sends clients to the other. */
+    private String switchByHalf(String source, String target) {
+        try (RedisProbe from = cluster.probe(source);
+                RedisProbe to = cluster.probe(target)) {
+            Rest.Answer begun = cluster.rest()
+                    .post(
+                            "/v1/operations",
+                            "{\"kind\":\"move\",\"slots\":\"" + SLOT + "\",\"shard\":\"s2\",\"keysPerSecond\":30}");
+            Await.until(SystemCluster.SOON, () -> "the first copies of " + begun, () -> !to.command(
+                            "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
+                    .equals(0L));
+            to.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> from.command("GET", KEY))
+                    .hasMessageContaining("MOVED"));
+            assertThatThrownBy(() -> to.command("GET", KEY)).hasMessageContaining("MOVED");
+            return "/v1/operations/" + begun.body().path("id").asLong();
+        }
+    }
+}
