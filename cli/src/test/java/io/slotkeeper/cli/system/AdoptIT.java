@@ -39,8 +39,7 @@ class AdoptIT implements PrintLogs.Source {
     @Test
     void aRunningClusterIsTakenOverAndHandedBackUnderLoad() {
         // Six agents in one cold JVM do all at once here, and on a busy machine that takes longer than a usual lease.
-        SystemOptions options =
-                SystemOptions.of("adopt", 3, 1).inOneJvm().withCoordinatorFlags("--adopt", "--lease=3s");
+        SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
         try (SystemCluster beside = SystemCluster.beside(running.group(), options)) {
             cluster = beside;
@@ -95,7 +94,8 @@ class AdoptIT implements PrintLogs.Source {
     /** Agents that a busy machine has not run for a second are a reason to refuse, and to change nothing. */
     private static CommandResult onceAllAreHeard(SystemCluster cluster, String... words) {
         return Await.value(SystemCluster.SOON, () -> "agents that are heard", () -> Optional.of(cluster.cli(words))
-                .filter(result -> !result.err().contains("its agent is silent")));
+                .filter(result -> !result.err().contains("its agent is silent"))
+                .filter(result -> !result.err().contains("no agent has presented a node")));
     }
 
     private static void giveAll(SystemCluster cluster, String... command) {
