@@ -64,6 +64,8 @@ final class AgentHarness implements AutoCloseable {
     /** Whether heartbeats are acknowledged. */
     volatile boolean granting = true;
 
+    volatile LeaseTiming lease = LeaseTiming.defaults();
+
     AgentHarness(RedisBinary binary, int nodes, UnaryOperator<RedisServerOptions> change) {
         redis = LocalRedisGroup.start(binary, nodes, change);
         listen();
@@ -123,7 +125,7 @@ final class AgentHarness implements AutoCloseable {
                         other.guarding().port()))
                 .toList();
         LeaseGrant grant = new LeaseGrant(
-                term, "s1", report.sentNanos(), report.view().get().runId(), LeaseTiming.defaults(), endorsers);
+                term, "s1", report.sentNanos(), report.view().get().runId(), lease, endorsers);
         lines.send(report.identity().leaseAddress(), grant.encode());
     }
 
@@ -180,6 +182,11 @@ final class AgentHarness implements AutoCloseable {
         done(1, meet);
         awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
         awaitView(1, view -> view.knownNodes() == 2);
+    }
+
+    /** Kills a node if it runs and starts it again; returns when it answers. */
+    void restart(int index) {
+        redis.server(index).restart().awaitAnswering(PATIENCE);
     }
 
     Endpoint endpoint(int index) {

@@ -93,6 +93,8 @@ class BusyCandidateIT {
         replica = harness.redis.server(1);
         // An agent that has just started objects to every promotion.
         assertThat(harness.promoted(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
+        // Nobody endorses a primary whose replica is stopped, so a late lease would fence it amid the writes.
+        harness.lease = LeaseTiming.ofLease(10_000);
         try (RedisProbe node = new RedisProbe(primary.address())) {
             node.command("SET", "k0", VALUE);
             harness.awaitView(1, view -> view.keys() == 1);

@@ -108,8 +108,7 @@ class MisleadingServerIT {
             command(primary, "SET", "k", "1");
             long offset = harness.awaitView(1, view -> view.keys() == 1 && view.offset() > 1)
                     .offset();
-            primary.kill9();
-            primary.restart();
+            harness.restart(0);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> command(primary, "INFO", "replication").contains("state=wait_bgsave"));
 

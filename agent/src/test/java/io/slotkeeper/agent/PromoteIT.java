@@ -110,6 +110,10 @@ class PromoteIT {
     void isNotPromotedWithTheSlotsOfAnotherShardNorByTheOffsetOfAnotherHistory(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
+            try (RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
+                primary.command("SET", "k", "1");
+            }
+            harness.awaitView(1, view -> view.offset() > 1);
             CommandReply greedy = harness.order(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
             assertThat(greedy.result()).isEqualTo(Result.FAILED);
             assertThat(greedy.text()).contains("has not heard yet that slots 100-200 belong to another shard");

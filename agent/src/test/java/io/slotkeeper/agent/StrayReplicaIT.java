@@ -85,15 +85,15 @@ class StrayReplicaIT {
         command(harness, 1, "CLUSTER", "FAILOVER", "TAKEOVER");
         awaitFollowing(harness, 2, second);
         harness.redis.server(1).kill9();
-        harness.redis.server(0).restart();
+        harness.restart(0);
         awaitFollowing(harness, 0, second);
         harness.redis.server(0).kill9();
-        harness.redis.server(1).restart();
+        harness.restart(1);
         command(harness, 2, "CLUSTER", "FAILOVER", "TAKEOVER");
         harness.done(2, new Order.AllowSync());
         awaitFollowing(harness, 1, third);
         harness.awaitView(1, view -> view.synced() && view.linkUp());
-        harness.redis.server(0).restart();
+        harness.restart(0);
         try (RedisProbe teller = new RedisProbe(harness.redis.server(0).address());
                 RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
             // Once node 0 has heard of node 2 it tells that no more.

@@ -171,7 +171,8 @@ class RedisServerIT {
                     replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
             replica.command("CLUSTER", "REPLICATE", id);
             // The replica asks for its full sync and is kept waiting.
-            await().until(() -> primary.info("slave0").contains("state=wait_bgsave"));
+            await().until(() ->
+                    primary.command("INFO", "replication").toString().contains("state=wait_bgsave"));
             await().during(Duration.ofMillis(1500)).atMost(TIMEOUT).until(() -> !replica.role()
                     .linkUp());
             primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
