@@ -7,6 +7,7 @@ import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.jline.utils.Signals;
 
 /**
@@ -83,8 +84,7 @@ final class OperationFollower {
 
     /** Any failure may pass: a coordinator that has just started does not even know the operation yet. */
     private String look(String id, OperationProgress progress) {
-        long began = System.nanoTime();
-        boolean told = false;
+        OptionalLong failedAt = OptionalLong.empty();
         while (true) {
             try {
                 return client.get("/v1/operations/" + id);
@@ -92,13 +92,12 @@ final class OperationFollower {
                 if (e.exitCode() == ExitCode.INTERRUPTED) {
                     throw e;
                 }
-                if (System.nanoTime() - began > patience.toNanos()) {
-                    throw new CommandFailure(e.exitCode(), goesOn(id) + " " + e.getMessage(), e);
-                }
-                if (!told) {
+                if (failedAt.isEmpty()) {
+                    failedAt = OptionalLong.of(System.nanoTime());
                     progress.message("No coordinator tells how operation " + id + " is; asking again for "
                             + patience.toSeconds() + " s.");
-                    told = true;
+                } else if (System.nanoTime() - failedAt.getAsLong() > patience.toNanos()) {
+                    throw new CommandFailure(e.exitCode(), goesOn(id) + " " + e.getMessage(), e);
                 }
             }
             ClientCommand.pause("Interrupted.");

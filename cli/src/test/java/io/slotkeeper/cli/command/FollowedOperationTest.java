@@ -62,11 +62,11 @@ class FollowedOperationTest {
                     new CoordinatorClient(List.of(URI.create(coordinator.url()))),
                     new Terminal(nowhere, nowhere, Ansi.OFF),
                     output,
-                    Duration.ofMillis(300));
+                    Duration.ZERO);
             assertThatExceptionOfType(CommandFailure.class)
                     .isThrownBy(() -> follower.follow(RUNNING.body()))
                     .withMessageContainingAll("Operation 4 goes on", "operations 4 --follow", "no leader");
-            assertThat(coordinator.requests()).hasSizeGreaterThan(1);
+            assertThat(coordinator.requests()).hasSize(2);
         }
     }
 
