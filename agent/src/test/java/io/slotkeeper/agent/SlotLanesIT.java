@@ -3,6 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -12,6 +13,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -71,7 +73,7 @@ class SlotLanesIT {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             awaitReplica(target);
-            harness.done(1, importing(harness, SLOTS));
+            tellTarget(harness, importing(harness, SLOTS));
             SLOTS.stream().forEach(slot -> {
                 target.command("ASKING");
                 target.command("SET", "{" + HashTags.forSlot(slot) + "}", "copy");
@@ -118,6 +120,23 @@ class SlotLanesIT {
         }
     }
 
+    @Test
+    void aNodeThatTakesNoFurtherConnectionIsToldOverTheUsualOne() {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+                RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
+            awaitReplica(target);
+            harness.done(1, importing(harness, SlotSet.parse("100")));
+            target.command("CONFIG", "SET", "bind", "");
+            SlotSet some = SlotSet.parse("100-149");
+
+            assertThat(connectionsFor(harness, importing(harness, some), target))
+                    .isZero();
+
+            harness.awaitView(
+                    1, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(some));
+        }
+    }
+
     private static SlotOrder.SetSlots importing(AgentHarness harness, SlotSet slots) {
         return new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, slots, harness.id(0))));
     }
@@ -130,13 +149,22 @@ class SlotLanesIT {
     /** How many the target takes while its agent carries the order out. */
     private static long connectionsFor(AgentHarness harness, SlotOrder.SetSlots order, RedisProbe target) {
         long before = Long.parseLong(target.info("total_connections_received"));
-        harness.done(1, order);
+        tellTarget(harness, order);
         return Long.parseLong(target.info("total_connections_received")) - before;
+    }
+
+    /** As the leader does it: on a slow disk one order has not the time for all slots. */
+    private static void tellTarget(AgentHarness harness, SlotOrder.SetSlots order) {
+        CommandReply last = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> harness.order(1, order), reply -> !reply.text().contains("takes its time"));
+        assertThat(last.result()).as(last.text()).isEqualTo(CommandReply.Result.DONE);
     }
 
     /** Marks are passed on only to one that the primary calls online. */
     private static void awaitReplica(RedisProbe primary) {
-        Awaitility.await().until(() -> primary.info("slave0").contains("state=online"));
+        Awaitility.await()
+                .until(() -> primary.command("INFO", "replication").toString().contains("state=online"));
     }
 
     private static int clients(RedisProbe node) {

@@ -52,6 +52,11 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
         return open().compose(open -> open.ask(questions));
     }
 
+    /** Succeeds when it is open, and sends no command. */
+    public Future<Void> prepare() {
+        return open().mapEmpty();
+    }
+
     private Future<NodeConnection> open() {
         if (ready.future().succeeded()) {
             return Future.succeededFuture(connection.orElseThrow());

@@ -59,8 +59,7 @@ public final class SlotLanes {
         if (sayings.size() <= FEW) {
             return usual.run(requests(sayings.stream()));
         }
-        return usual.ask(QUESTIONS)
-                .compose(replies -> areOfUse(replies) ? sayAtOnce(sayings) : usual.ask(requests(sayings.stream())));
+        return usual.ask(QUESTIONS).compose(replies -> areOfUse(replies) ? openAndSay(sayings) : sayInTurn(sayings));
     }
 
     private static boolean areOfUse(List<NodeReply> replies) {
@@ -74,14 +73,25 @@ public final class SlotLanes {
                 && clients.number("maxclients", 0) - taken >= SPARE_CLIENTS;
     }
 
-    private Future<List<NodeReply>> sayAtOnce(List<Saying> sayings) {
+    /** All are open before any says something: a server that saves to a slow disk between its turns would greet the last ones too late. */
+    private Future<List<NodeReply>> openAndSay(List<Saying> sayings) {
         running++;
         vertx.cancelTimer(closing);
+        return Future.join(more.stream().map(SideConnection::prepare).toList())
+                .transform(opened -> opened.succeeded() ? sayAtOnce(sayings) : sayInTurn(sayings))
+                .andThen(ended -> closeLater());
+    }
+
+    private Future<List<NodeReply>> sayInTurn(List<Saying> sayings) {
+        return usual.ask(requests(sayings.stream()));
+    }
+
+    private Future<List<NodeReply>> sayAtOnce(List<Saying> sayings) {
         List<Future<List<NodeReply>>> lanes = IntStream.rangeClosed(0, MORE_LANES)
                 .mapToObj(lane -> (lane < MORE_LANES ? more.get(lane) : usual)
                         .run(requests(sayings.stream().filter(saying -> laneOf(saying) == lane))))
                 .toList();
-        return Future.join(lanes).andThen(ended -> closeLater()).map(all -> inOrder(sayings, lanes));
+        return Future.join(lanes).map(all -> inOrder(sayings, lanes));
     }
 
     private static int laneOf(Saying saying) {
