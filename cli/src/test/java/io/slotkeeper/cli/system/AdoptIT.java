@@ -94,8 +94,7 @@ class AdoptIT implements PrintLogs.Source {
     /** Agents that a busy machine has not run for a second are a reason to refuse, and to change nothing. */
     private static CommandResult onceAllAreHeard(SystemCluster cluster, String... words) {
         return Await.value(SystemCluster.SOON, () -> "agents that are heard", () -> Optional.of(cluster.cli(words))
-                .filter(result -> !result.err().contains("its agent is silent"))
-                .filter(result -> !result.err().contains("no agent has presented a node")));
+                .filter(result -> !result.err().contains("its agent is silent")));
     }
 
     private static void giveAll(SystemCluster cluster, String... command) {

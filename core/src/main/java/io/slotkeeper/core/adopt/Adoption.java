@@ -100,11 +100,7 @@ public final class Adoption {
         } else {
             Optional<List<Shard>> reading = ClusterReading.read(context.state().map(), sights());
             if (reading.filter(shards -> !shards.isEmpty()).isEmpty()) {
-                context.refuse(
-                        requestId,
-                        RefusalCode.ADOPTION_REFUSED,
-                        "no agent has presented a node with slots, or nodes disagree about them; start an agent beside"
-                                + " every node, and see redis-cli --cluster check");
+                refuseToObserve(requestId);
             } else {
                 change(
                         requestId,
@@ -114,6 +110,19 @@ public final class Adoption {
                         "OBSERVE_REQUESTED",
                         CustodyTexts.shards(reading.get()));
             }
+        }
+    }
+
+    private void refuseToObserve(long requestId) {
+        List<String> absences = AdoptionCheck.absences(sights());
+        if (absences.isEmpty() && arrivals.objections().isEmpty()) {
+            context.refuse(
+                    requestId,
+                    RefusalCode.ADOPTION_REFUSED,
+                    "no agent has presented a node with slots, or nodes disagree about them; start an agent beside"
+                            + " every node, and see redis-cli --cluster check");
+        } else {
+            refuseAdoption(requestId, absences, "");
         }
     }
 

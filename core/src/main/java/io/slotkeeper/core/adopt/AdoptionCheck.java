@@ -47,6 +47,13 @@ public final class AdoptionCheck {
         return new AdoptionCheck(sights).check();
     }
 
+    /** Only the objections to nodes that cannot be asked. */
+    static List<String> absences(List<NodeSight> sights) {
+        AdoptionCheck check = new AdoptionCheck(sights);
+        sights.forEach(check::checkPresent);
+        return List.copyOf(check.objections);
+    }
+
     /** The nodes of the cluster: one that is empty and knows nobody is a spare, unless all are. */
     public static List<NodeSight> members(List<NodeSight> sights) {
         List<NodeSight> members =

@@ -240,6 +240,15 @@ class CustodyScenarioTest {
         }
     }
 
+    @Test
+    void aRefusalToObserveNamesTheSilentAgents() {
+        StagedCluster cluster = StagedCluster.running(3, 1);
+        cluster.agents().forEach(FakeAgent::stop);
+        cluster.run(3000);
+
+        assertThat(refused(cluster, CustodyWish.OBSERVE)).contains("(a1) is not guarded: its agent is silent");
+    }
+
     /** An agent reports before its node has answered it, and the status lists it from then on. */
     @Test
     void anAgentThatHasJustStartedIsWaitedFor() {
@@ -292,7 +301,11 @@ class CustodyScenarioTest {
     }
 
     private static String refused(StagedCluster cluster) {
-        long id = cluster.wish(CustodyWish.ADOPT, false);
+        return refused(cluster, CustodyWish.ADOPT);
+    }
+
+    private static String refused(StagedCluster cluster, CustodyWish wish) {
+        long id = cluster.wish(wish, false);
         assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 3000)).isTrue();
         Result.Refused refused = (Result.Refused) cluster.told(id).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.ADOPTION_REFUSED);
