@@ -1,55 +1,10 @@
 package io.slotkeeper.cli;
 
-import io.slotkeeper.cli.command.AddReplicaCommand;
-import io.slotkeeper.cli.command.AddShardCommand;
-import io.slotkeeper.cli.command.AdoptCommand;
-import io.slotkeeper.cli.command.BackupCommand;
-import io.slotkeeper.cli.command.CertsCommand;
-import io.slotkeeper.cli.command.CoordinatorAddCommand;
-import io.slotkeeper.cli.command.CoordinatorListCommand;
-import io.slotkeeper.cli.command.CoordinatorRemoveCommand;
-import io.slotkeeper.cli.command.DataBackupCommand;
-import io.slotkeeper.cli.command.DataRestoreCommand;
-import io.slotkeeper.cli.command.DrainCommand;
-import io.slotkeeper.cli.command.DrainShardCommand;
-import io.slotkeeper.cli.command.DrillCommand;
-import io.slotkeeper.cli.command.FailoverCommand;
-import io.slotkeeper.cli.command.ForgetCommand;
-import io.slotkeeper.cli.command.FunctionsListCommand;
-import io.slotkeeper.cli.command.FunctionsRemoveCommand;
-import io.slotkeeper.cli.command.FunctionsSetCommand;
-import io.slotkeeper.cli.command.HistoryCommand;
-import io.slotkeeper.cli.command.ImportCommand;
-import io.slotkeeper.cli.command.MoveCommand;
-import io.slotkeeper.cli.command.NodesCommand;
-import io.slotkeeper.cli.command.ObserveCommand;
-import io.slotkeeper.cli.command.OperationsCommand;
-import io.slotkeeper.cli.command.PauseCommand;
-import io.slotkeeper.cli.command.PlacementCommand;
-import io.slotkeeper.cli.command.ReassignCommand;
-import io.slotkeeper.cli.command.RebalanceCommand;
-import io.slotkeeper.cli.command.ReleaseCommand;
-import io.slotkeeper.cli.command.RemoveReplicaCommand;
-import io.slotkeeper.cli.command.RemoveShardCommand;
-import io.slotkeeper.cli.command.ResumeCommand;
-import io.slotkeeper.cli.command.SettingsListCommand;
-import io.slotkeeper.cli.command.SettingsResetCommand;
-import io.slotkeeper.cli.command.SettingsSetCommand;
-import io.slotkeeper.cli.command.SlotsCommand;
-import io.slotkeeper.cli.command.StatusCommand;
-import io.slotkeeper.cli.command.SwitchoverCommand;
-import io.slotkeeper.cli.command.UsersListCommand;
-import io.slotkeeper.cli.command.UsersRemoveCommand;
-import io.slotkeeper.cli.command.UsersSetCommand;
-import io.slotkeeper.cli.command.WatchCommand;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
-import io.slotkeeper.cli.quickstart.RehearseCommand;
 import io.slotkeeper.cli.server.AgentCommand;
-import io.slotkeeper.cli.server.ConfigCheckCommand;
-import io.slotkeeper.cli.server.ConfigShowCommand;
 import io.slotkeeper.cli.server.CoordinatorCommand;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -76,7 +31,7 @@ public final class Cli {
 
     /** With all commands. */
     public Cli(Map<String, String> environment, ProcessLauncher launcher) {
-        this(environment, commandTree(commands(launcher, environment), true));
+        this(environment, commandTree(AllCommands.entries(launcher, environment), true));
     }
 
     private Cli(Map<String, String> environment, CommandLine root) {
@@ -86,7 +41,8 @@ public final class Cli {
 
     /** With the command that these words begin with; with all of them if they begin with none, or with one that looks at the others. */
     static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
-        List<Entry> all = server(launcher, words).map(List::of).orElseGet(() -> commands(launcher, environment));
+        List<Entry> all =
+                server(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
@@ -135,7 +91,7 @@ public final class Cli {
     }
 
     /** One command; it is made only when it is needed, since a fifth of the time of a short one would go into making all. */
-    private record Entry(Class<?> type, Supplier<Object> maker) {
+    record Entry(Class<?> type, Supplier<Object> maker) {
         String name() {
             return type.getAnnotation(Command.class).name();
         }
@@ -149,68 +105,16 @@ public final class Cli {
                 .findFirst();
     }
 
-    private static Entry quickstart(ProcessLauncher launcher) {
+    static Entry quickstart(ProcessLauncher launcher) {
         return new Entry(QuickstartCommand.class, () -> new QuickstartCommand(launcher));
     }
 
-    private static Entry coordinator(ProcessLauncher launcher) {
+    static Entry coordinator(ProcessLauncher launcher) {
         return new Entry(CoordinatorCommand.class, () -> new CoordinatorCommand(launcher));
     }
 
-    private static Entry agent(ProcessLauncher launcher) {
+    static Entry agent(ProcessLauncher launcher) {
         return new Entry(AgentCommand.class, () -> new AgentCommand(launcher));
-    }
-
-    private static List<Entry> commands(ProcessLauncher launcher, Map<String, String> environment) {
-        return List.of(
-                quickstart(launcher),
-                coordinator(launcher),
-                new Entry(BackupCommand.class, BackupCommand::new),
-                new Entry(CoordinatorListCommand.class, CoordinatorListCommand::new),
-                new Entry(CoordinatorAddCommand.class, CoordinatorAddCommand::new),
-                new Entry(CoordinatorRemoveCommand.class, CoordinatorRemoveCommand::new),
-                agent(launcher),
-                new Entry(StatusCommand.class, StatusCommand::new),
-                new Entry(SlotsCommand.class, SlotsCommand::new),
-                new Entry(NodesCommand.class, NodesCommand::new),
-                new Entry(WatchCommand.class, WatchCommand::new),
-                new Entry(FailoverCommand.class, FailoverCommand::new),
-                new Entry(SwitchoverCommand.class, SwitchoverCommand::new),
-                new Entry(MoveCommand.class, MoveCommand::new),
-                new Entry(RebalanceCommand.class, RebalanceCommand::new),
-                new Entry(AddShardCommand.class, AddShardCommand::new),
-                new Entry(DrainShardCommand.class, DrainShardCommand::new),
-                new Entry(RemoveShardCommand.class, RemoveShardCommand::new),
-                new Entry(ReassignCommand.class, ReassignCommand::new),
-                new Entry(AddReplicaCommand.class, AddReplicaCommand::new),
-                new Entry(RemoveReplicaCommand.class, RemoveReplicaCommand::new),
-                new Entry(ForgetCommand.class, ForgetCommand::new),
-                new Entry(OperationsCommand.class, OperationsCommand::new),
-                new Entry(PlacementCommand.class, PlacementCommand::new),
-                new Entry(AdoptCommand.class, AdoptCommand::new),
-                new Entry(ObserveCommand.class, ObserveCommand::new),
-                new Entry(ReleaseCommand.class, ReleaseCommand::new),
-                new Entry(DrainCommand.class, DrainCommand::new),
-                new Entry(PauseCommand.class, PauseCommand::new),
-                new Entry(ResumeCommand.class, ResumeCommand::new),
-                new Entry(HistoryCommand.class, HistoryCommand::new),
-                new Entry(UsersListCommand.class, UsersListCommand::new),
-                new Entry(UsersSetCommand.class, UsersSetCommand::new),
-                new Entry(UsersRemoveCommand.class, UsersRemoveCommand::new),
-                new Entry(SettingsListCommand.class, SettingsListCommand::new),
-                new Entry(SettingsSetCommand.class, SettingsSetCommand::new),
-                new Entry(SettingsResetCommand.class, SettingsResetCommand::new),
-                new Entry(FunctionsListCommand.class, FunctionsListCommand::new),
-                new Entry(FunctionsSetCommand.class, FunctionsSetCommand::new),
-                new Entry(FunctionsRemoveCommand.class, FunctionsRemoveCommand::new),
-                new Entry(DrillCommand.class, DrillCommand::new),
-                new Entry(DataBackupCommand.class, DataBackupCommand::new),
-                new Entry(DataRestoreCommand.class, DataRestoreCommand::new),
-                new Entry(ImportCommand.class, ImportCommand::new),
-                new Entry(CertsCommand.class, CertsCommand::new),
-                new Entry(ConfigCheckCommand.class, () -> new ConfigCheckCommand(environment)),
-                new Entry(ConfigShowCommand.class, () -> new ConfigShowCommand(environment)),
-                new Entry(RehearseCommand.class, () -> new RehearseCommand(launcher)));
     }
 
     private static CommandLine commandTree(List<Entry> commands, boolean all) {

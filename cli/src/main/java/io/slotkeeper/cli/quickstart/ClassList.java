@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,11 +22,11 @@ record ClassList(List<String> lines) {
 
     /**
      * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS, bind JSON to objects and
-     * write YAML; a coordinator reads that once at most. Any lambda of {@code Cli} would bring all commands along. What the stream needs
+     * write YAML; a coordinator reads that once at most. What the stream needs
      * is loaded when it has a subscriber.
      */
     private static final Pattern OF_NO_COORDINATOR =
-            Pattern.compile("@lambda-proxy io/slotkeeper/cli/Cli .*|(@lambda-proxy )?("
+            Pattern.compile("(@lambda-proxy )?io/slotkeeper/cli/AllCommands.*|(@lambda-proxy )?("
                     + "io/slotkeeper/(agent|client|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
                     + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
                     + "|io/netty/handler/(ssl|codec/(compression|http/websocketx))"
@@ -33,6 +35,9 @@ record ClassList(List<String> lines) {
                     + "|com/fasterxml/jackson/(annotation|databind(?!/node/(?!InternalNodeMapper)))"
                     + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
                     + "|sun/security/(ec|jgss|pkcs1[12]|rsa|smartcardio|ssl|util/math|validator|x509))/.*");
+
+    /** A method reference, which a class may have in several places; the factories of Hazelcast have each once. */
+    private static final Pattern MAY_REPEAT = Pattern.compile("@lambda-proxy (?!\\S+SerializerHook |.* lambda\\$).*");
 
     /** The start of a command line: a JVM like this one, which lists its classes in that file. */
     static List<String> listingJvm(Path file) {
@@ -61,10 +66,18 @@ record ClassList(List<String> lines) {
         try {
             ClassList list = new ClassList(Files.readAllLines(file));
             Files.delete(file);
-            return list;
+            return list.withoutDuplicates();
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "The list of classes cannot be read: " + e, e);
         }
+    }
+
+    /** Threads that come to a lambda at the same time each list it, and the archive would get a class for each line. */
+    ClassList withoutDuplicates() {
+        Set<String> seen = new HashSet<>();
+        return new ClassList(lines.stream()
+                .filter(line -> seen.add(line) || MAY_REPEAT.matcher(line).matches())
+                .toList());
     }
 
     /** Those of a rehearsal that its coordinators may have loaded. */

@@ -7,6 +7,17 @@ import org.junit.jupiter.api.Test;
 
 class ClassListTest {
     @Test
+    void onlyWhatAClassMayHaveTwiceStaysTwice() {
+        String lambda =
+                "@lambda-proxy a/Loop run ()Ljava/lang/Runnable; ()V REF_invokeStatic a/Loop lambda$go$0 ()V ()V";
+        String reference = lambda.replace("lambda$go$0", "tick");
+        String factory = reference.replace("a/Loop", "a/MapDataSerializerHook");
+        ClassList listed = new ClassList(List.of(lambda, reference, factory, lambda, reference, factory));
+
+        assertThat(listed.withoutDuplicates().lines()).containsExactly(lambda, reference, factory, reference);
+    }
+
+    @Test
     void coordinatorsGetNothingOfAgentsAndClientsNorTheirLambdas() {
         ClassList rehearsed = new ClassList(List.of(
                 "java/lang/Object id: 0",
@@ -16,7 +27,7 @@ class ClassListTest {
                 "com/fasterxml/jackson/databind/ObjectMapper",
                 "com/fasterxml/jackson/databind/node/InternalNodeMapper",
                 "com/fasterxml/jackson/databind/node/ObjectNode",
-                "@lambda-proxy io/slotkeeper/cli/Cli get ()Ljava/util/function/Supplier; ()Ljava/lang/Object;",
+                "@lambda-proxy io/slotkeeper/cli/AllCommands get ()Ljava/util/function/Supplier; ()Ljava/lang/Object;",
                 "io/slotkeeper/coordinator/Coordinator id: 3",
                 "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V"));
 
