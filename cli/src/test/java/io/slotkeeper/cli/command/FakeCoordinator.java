@@ -12,31 +12,31 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Gives its answers in turn, the last one again and again, and remembers what was asked. */
-final class FakeCoordinator implements AutoCloseable {
+public final class FakeCoordinator implements AutoCloseable {
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Deque<Answer> answers;
 
     /** A status of 0 is none: the connection is closed. */
-    record Answer(int status, String body) {}
+    public record Answer(int status, String body) {}
 
     FakeCoordinator(int status, String body) throws IOException {
         this(new Answer(status, body));
     }
 
-    FakeCoordinator(Answer... answers) throws IOException {
+    public FakeCoordinator(Answer... answers) throws IOException {
         this.answers = new ArrayDeque<>(List.of(answers));
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** {@code METHOD path body}. */
-    List<String> requests() {
+    public List<String> requests() {
         return requests;
     }
 

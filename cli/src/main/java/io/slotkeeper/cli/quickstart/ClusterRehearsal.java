@@ -1,0 +1,142 @@
+package io.slotkeeper.cli.quickstart;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.client.FollowedSlots;
+import io.slotkeeper.cli.client.Health;
+import io.slotkeeper.cli.client.ProblemException;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * What is done to the two shards of a rehearsal. It shares the machine with a build or an installation, so leaders change, agents are late and
+ * requests are refused: each step is repeated until its result shows.
+ */
+final class ClusterRehearsal {
+    private static final int MOVED_SLOTS = 64;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final long POLL_NANOS = 20_000_000;
+
+    private final CoordinatorClient client;
+
+    ClusterRehearsal(CoordinatorClient client) {
+        this.client = client;
+    }
+
+    void play() {
+        moveKeys();
+        // There and back, so that each agent of the shard promotes and demotes its node.
+        switchOver();
+        switchOver();
+        await("The cluster did not settle", () -> Health.complaint(get("/v1/status"))
+                .isEmpty());
+        // One beside the agent that may be apart, one beside an agent of this JVM.
+        crash(0);
+        crash(1);
+        readOneChange();
+    }
+
+    private void moveKeys() {
+        await("No keys were written", () -> {
+            writeKeys(shard(0).path("primary"));
+            return true;
+        });
+        String move = Json.write(Map.of(
+                "kind",
+                "move",
+                "slots",
+                "0-" + (MOVED_SLOTS - 1),
+                "shard",
+                shard(1).path("id").asText()));
+        await("The slots did not move", () -> {
+            List<String> states = get("/v1/operations").findValuesAsText("state");
+            if (states.isEmpty()) {
+                client.post("/v1/operations", move, PATIENCE);
+            }
+            return states.contains("done");
+        });
+    }
+
+    /** Gives the first shard another primary. */
+    void switchOver() {
+        JsonNode before = shard(0);
+        // Named, so that a request too many does not switch back.
+        String heir = Json.write(Map.of("to", before.at("/replicas/0/id").asText()));
+        await("The primary did not hand over", () -> {
+            if (isReplaced(0, before.path("primary"))) {
+                return true;
+            }
+            client.post("/v1/shards/" + before.path("id").asText() + "/switchover", heir, PATIENCE);
+            return false;
+        });
+    }
+
+    private void crash(int shard) {
+        JsonNode primary = shard(shard).path("primary");
+        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
+            ProcessHandle.of(Long.parseLong(probe.info("process_id"))).ifPresent(ProcessHandle::destroyForcibly);
+        }
+        await("The primary was not replaced", () -> isReplaced(shard, primary));
+    }
+
+    private void readOneChange() {
+        long before = get("/v1/slots").path("version").asLong() - 1;
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        AtomicBoolean read = new AtomicBoolean();
+        new FollowedSlots(client, before, notice -> {})
+                .follow((frame, text) -> read.set(true), () -> read.get() || System.nanoTime() - deadline > 0);
+    }
+
+    private boolean isReplaced(int shard, JsonNode primary) {
+        return !shard(shard).at("/primary/id").equals(primary.path("id"));
+    }
+
+    private JsonNode shard(int index) {
+        return get("/v1/slots").path("shards").path(index);
+    }
+
+    private JsonNode get(String path) {
+        return Json.parse(client.get(path));
+    }
+
+    private static void await(String otherwise, BooleanSupplier done) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        String refusal = ".";
+        while (System.nanoTime() - deadline < 0) {
+            try {
+                if (done.getAsBoolean()) {
+                    return;
+                }
+            } catch (ProblemException | JedisException e) {
+                refusal = ": " + e.getMessage();
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        throw new CommandFailure(ExitCode.FAILED, otherwise + " within " + PATIENCE.toSeconds() + " s" + refusal);
+    }
+
+    private static HostAndPort addressOf(JsonNode node) {
+        return new HostAndPort(node.path("host").asText(), node.path("port").asInt());
+    }
+
+    private static void writeKeys(JsonNode primary) {
+        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
+            for (int slot = 0; slot < MOVED_SLOTS; slot++) {
+                String tag = "{" + HashTags.forSlot(slot) + "}";
+                probe.command("SET", "text:" + tag, "1", "EX", "1000");
+                probe.command("HSET", "hash:" + tag, "field", "1");
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.slotkeeper.cli.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.command.FakeCoordinator;
+import io.slotkeeper.cli.command.FakeCoordinator.Answer;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The whole of it runs on a real cluster before the system tests, for their archive; a refusal comes there by chance only. */
+class ClusterRehearsalTest {
+    @Test
+    void aRefusedSwitchoverIsAskedForAgain() throws IOException {
+        Answer before = map("first", "second");
+        Answer refused = new Answer(409, "{\"detail\":\"not in sync\",\"code\":\"REPLICA_NOT_IN_SYNC\"}");
+        Answer done = new Answer(200, "{}");
+        try (FakeCoordinator coordinator =
+                new FakeCoordinator(before, before, refused, before, done, map("second", "first"))) {
+            new ClusterRehearsal(new CoordinatorClient(List.of(URI.create(coordinator.url())))).switchOver();
+
+            assertThat(coordinator.requests())
+                    .filteredOn(request -> request.startsWith("POST /v1/shards/s1/switchover"))
+                    .hasSize(2)
+                    .allMatch(request -> request.contains("second"));
+        }
+    }
+
+    private static Answer map(String primary, String replica) {
+        return new Answer(200, """
+                {"shards": [{"id": "s1", "primary": {"id": "%s"}, "replicas": [{"id": "%s"}]}]}
+                """.formatted(primary, replica));
+    }
+}
