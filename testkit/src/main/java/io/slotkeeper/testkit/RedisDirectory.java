@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public final class RedisDirectory {
     private static final int LOG_LINES = 8;
 
+    /** The fork of a killed server spoils one by each file that it creates or renames, its log included. */
+    private static final int DELETING_PASSES = 10;
+
     private RedisDirectory() {}
 
     /** Deletes snapshots and append-only files (6.2: one file, 7: a directory), nothing else. */
@@ -32,6 +35,19 @@ public final class RedisDirectory {
 
     /** Deletes a directory with all that is in it, or a file. */
     public static void deleteTree(Path root) {
+        for (int pass = 1; ; pass++) {
+            try {
+                deleteListed(root);
+                return;
+            } catch (UncheckedIOException e) {
+                if (pass == DELETING_PASSES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static void deleteListed(Path root) {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

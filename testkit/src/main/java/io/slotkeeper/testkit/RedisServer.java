@@ -183,10 +183,12 @@ public final class RedisServer implements AutoCloseable {
         return start();
     }
 
-    /** Kills the process; the directory stays. */
+    /** Kills the process and its forks, which would go on writing; the directory stays. */
     @Override
     public synchronized void close() {
+        List<ProcessHandle> forks = isAlive() ? process.children().toList() : List.of();
         endNow();
+        forks.forEach(ProcessHandle::destroyForcibly);
     }
 
     private void endNow() {

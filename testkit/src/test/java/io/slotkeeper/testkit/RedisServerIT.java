@@ -42,6 +42,25 @@ class RedisServerIT {
     }
 
     @Test
+    void closingEndsAForkThatSaves() {
+        server.start().awaitAnswering(TIMEOUT);
+        write("k", "v");
+        try (RedisProbe probe = new RedisProbe(server.address())) {
+            probe.command("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+            probe.command("BGSAVE");
+        }
+        ProcessHandle fork = ProcessHandle.of(server.pid())
+                .flatMap(parent -> parent.children().findFirst())
+                .orElseThrow();
+        assertThat(fork.info().command()).isPresent();
+
+        server.close();
+
+        // An orphan that nobody reaps counts as alive, but has no program.
+        await().atMost(TIMEOUT).until(() -> fork.info().command().isEmpty());
+    }
+
+    @Test
     void runsInClusterModeWithTheSyncGuard() {
         server.start().awaitAnswering(TIMEOUT);
         try (RedisProbe probe = new RedisProbe(server.address())) {
