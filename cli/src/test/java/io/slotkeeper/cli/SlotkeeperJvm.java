@@ -153,4 +153,17 @@ public final class SlotkeeperJvm {
             }
         }
     }
+
+    /** Has the session of a JVM go before others, as the launcher has that of a server, where the system allows it. */
+    public static void givePrecedence(Process jvm) {
+        try {
+            // Else the session is that of whoever runs the tests.
+            if (ProcessReaper.coversKill9() && jvm.isAlive()) {
+                Files.writeString(Path.of("/proc", Long.toString(jvm.pid()), "autogroup"), "-10");
+            }
+        } catch (IOException e) {
+            // It runs as all others do.
+            return;
+        }
+    }
 }

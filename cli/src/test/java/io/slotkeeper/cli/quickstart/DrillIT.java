@@ -31,7 +31,7 @@ class DrillIT {
                 new ArrayList<>(List.of("quickstart", "--shards=1", "--replicas=1", "--tls", "--restart-delay=500ms"));
         words.addAll(ports.flags());
         try (QuickstartProcess quickstart =
-                QuickstartProcess.start(directory, words).awaitOutput("READY")) {
+                QuickstartProcess.start(directory, words).awaitReady()) {
             nothingHappensWithoutConsent();
             JsonNode report = Json.parse(drill(
                             "crash-primary",

@@ -46,7 +46,7 @@ class QuickstartIT {
         Ports ports = Ports.forNodes(4);
         try (QuickstartProcess quickstart =
                 start(ports, "--shards=2", "--replicas=1", "--restart-delay=500ms", "--zones=x,y")) {
-            quickstart.awaitOutput("READY");
+            quickstart.awaitReady();
             assertThat(quickstart.output().lines()).contains("READY http://127.0.0.1:" + ports.http());
             assertThat(quickstart.output()).doesNotContain("INFO", "WARN");
             List<ProcessHandle> children = awaitChildren(quickstart, 4);
@@ -107,13 +107,13 @@ class QuickstartIT {
         Path data = directory.resolve("group");
         String[] flags = {"--shards=1", "--replicas=1", "--coordinators=3", "--tls", "--data-dir=" + data};
         long version;
-        try (QuickstartProcess first = start(ports, flags).awaitOutput("READY")) {
+        try (QuickstartProcess first = start(ports, flags).awaitReady()) {
             version = get(ports, "/v1/slots").path("version").asLong();
             refusesStrangers(first, ports);
             first.terminate();
             assertThat(first.awaitExit()).isEqualTo(143);
         }
-        try (QuickstartProcess second = start(ports, flags).awaitOutput("READY")) {
+        try (QuickstartProcess second = start(ports, flags).awaitReady()) {
             for (int i = 0; i < 3; i++) {
                 CoordinatorClient each =
                         new CoordinatorClient(List.of(URI.create("http://127.0.0.1:" + (ports.http() + i))));
@@ -160,7 +160,7 @@ class QuickstartIT {
         String[] flags = {"--shards=1", "--replicas=1", "--data-dir=" + data};
         long version;
         List<String> history;
-        try (QuickstartProcess first = start(ports, flags).awaitOutput("READY")) {
+        try (QuickstartProcess first = start(ports, flags).awaitReady()) {
             write(ports, "kept", "1");
             version = get(ports, "/v1/slots").path("version").asLong();
             history = history(ports);
@@ -171,7 +171,7 @@ class QuickstartIT {
             assertThat(first.output()).contains("Stopped: no process is left, the data is in " + data + ".");
             assertNothingIsLeft(first, ports, children);
         }
-        try (QuickstartProcess second = start(ports, flags).awaitOutput("READY")) {
+        try (QuickstartProcess second = start(ports, flags).awaitReady()) {
             assertKept(ports, version, history, "kept");
             write(ports, "kept-too", "1");
             // The append-only file is written out every second.
@@ -181,7 +181,7 @@ class QuickstartIT {
             assumeTrue(ProcessReaper.coversKill9(), "setpriv is not here: children outlive a killed JVM");
             Awaitility.await().atMost(SOON).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         }
-        try (QuickstartProcess third = start(ports, flags).awaitOutput("READY")) {
+        try (QuickstartProcess third = start(ports, flags).awaitReady()) {
             assertKept(ports, version, history, "kept", "kept-too");
             third.terminate();
             assertThat(third.awaitExit()).isEqualTo(143);

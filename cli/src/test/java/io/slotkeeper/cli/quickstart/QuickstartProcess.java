@@ -85,6 +85,13 @@ final class QuickstartProcess implements AutoCloseable {
         }
     }
 
+    /** Waits until its cluster serves. It goes before other processes from then on; its start would hold other tests up. */
+    QuickstartProcess awaitReady() {
+        awaitOutput("READY");
+        SlotkeeperJvm.givePrecedence(process);
+        return this;
+    }
+
     /** Waits until it has written this. */
     QuickstartProcess awaitOutput(String text) {
         Awaitility.await("'" + text + "' in " + output)

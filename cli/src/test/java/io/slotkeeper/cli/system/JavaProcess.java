@@ -122,17 +122,8 @@ final class JavaProcess implements AutoCloseable {
         }
     }
 
-    /** Has its session go before others, as the launcher has that of a server, where the system allows it. */
     void takePrecedence() {
-        try {
-            // Else the session is that of whoever runs the tests.
-            if (ProcessReaper.coversKill9() && isAlive()) {
-                Files.writeString(Path.of("/proc", Long.toString(pid()), "autogroup"), "-10");
-            }
-        } catch (IOException e) {
-            // It runs as all others do.
-            return;
-        }
+        SlotkeeperJvm.givePrecedence(process);
     }
 
     long pid() {
