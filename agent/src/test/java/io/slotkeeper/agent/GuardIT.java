@@ -17,10 +17,11 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** Leases, endorsements, fences and kills beside real redis-server processes. */
 class GuardIT {
@@ -145,14 +146,29 @@ class GuardIT {
             harness.awaitView(0, v -> true);
             harness.await(0, report -> report.guarding().canKill());
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
-                // Two seconds or more; the client gives up before.
-                CompletableFuture<?> script =
-                        CompletableFuture.runAsync(() -> probe.command("EVAL", "for i = 1, 4e8 do end", "0"));
-                harness.await(0, report -> report.process() == ProcessState.BUSY);
-                harness.await(0, report -> report.process() == ProcessState.UP);
-                assertThat(script.handle((done, timeout) -> true).join()).isTrue();
+                // How long it takes is up to the machine, so the next one is longer.
+                for (long turns = 400_000_000; turns < 2_000_000_000 && !wasBusy(harness); turns *= 2) {
+                    runToItsEnd(probe, "for i = 1, " + turns + " do end");
+                }
             }
+            assertThat(wasBusy(harness)).isTrue();
+            harness.await(0, report -> report.process() == ProcessState.UP);
             assertThat(harness.heard(0)).noneMatch(heard -> heard.report().process() == ProcessState.HUNG);
+        }
+    }
+
+    private static boolean wasBusy(AgentHarness harness) {
+        return harness.heard(0).stream().anyMatch(heard -> heard.report().process() == ProcessState.BUSY);
+    }
+
+    private static void runToItsEnd(RedisProbe probe, String script) {
+        try {
+            probe.command("EVAL", script, "0");
+        } catch (JedisConnectionException gaveUp) {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsInstanceOf(JedisException.class)
+                    .until(() -> probe.command("PING").equals("PONG"));
         }
     }
 

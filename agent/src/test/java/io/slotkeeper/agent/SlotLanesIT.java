@@ -3,7 +3,6 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -153,12 +152,9 @@ class SlotLanesIT {
         return Long.parseLong(target.info("total_connections_received")) - before;
     }
 
-    /** As the leader does it: on a slow disk one order has not the time for all slots. */
+    /** Until it is done, as the leader does it: on a slow disk one order has not the time for all slots. */
     private static void tellTarget(AgentHarness harness, SlotOrder.SetSlots order) {
-        CommandReply last = Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> harness.order(1, order), reply -> !reply.text().contains("takes its time"));
-        assertThat(last.result()).as(last.text()).isEqualTo(CommandReply.Result.DONE);
+        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.done(1, order));
     }
 
     /** Marks are passed on only to one that the primary calls online. */

@@ -10,9 +10,11 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import java.net.SocketTimeoutException;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A replica that gossip has made call itself a primary, on the servers that have this fault. */
 class StrayReplicaIT {
@@ -52,6 +54,11 @@ class StrayReplicaIT {
             try (RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
                 leadAstray(harness);
                 astray = replica.myself().primary();
+            } catch (JedisConnectionException e) {
+                // The other fault of these servers: a replica that was down during a takeover may never answer again.
+                if (!(e.getCause() instanceof SocketTimeoutException)) {
+                    throw e;
+                }
             } finally {
                 if (!astray) {
                     harness.close();

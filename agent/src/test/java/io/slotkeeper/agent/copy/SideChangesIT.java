@@ -7,6 +7,7 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,8 +29,9 @@ class SideChangesIT {
                 Thread.onSpinWait();
             }
             List<String> heard = new CopyOnWriteArrayList<>();
-            NetSocket socket = get(vertx.createNetClient()
-                    .connect(redis.server(0).port(), redis.addresses().get(0).getHost()));
+            NetClient sockets = vertx.createNetClient();
+            NetSocket socket = get(sockets.connect(
+                    redis.server(0).port(), redis.addresses().get(0).getHost()));
             SideChanges changes = get(SideChanges.begin(
                     socket,
                     Optional.empty(),
@@ -40,6 +42,8 @@ class SideChangesIT {
             client.command("EVAL", "redis.call('SET', KEYS[1], 1); redis.call('DEL', KEYS[2])", "2", "{t}3", "{t}1");
             get(changes.settled());
             assertThat(heard).containsExactlyInAnyOrder("{t}1", "{t}2", "", "{t}3", "{t}1");
+            // Vert.x closes a client that nobody refers to.
+            get(sockets.close());
         } finally {
             get(vertx.close());
         }
