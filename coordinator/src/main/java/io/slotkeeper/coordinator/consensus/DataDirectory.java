@@ -115,12 +115,12 @@ final class DataDirectory implements AutoCloseable {
         admission.admit(entrance);
         manifest = entrance.manifest.orElseThrow();
         watermark = Watermark.open(root);
-        spareRoom = SpareRoom.take(root);
         Path group = storage().resolve(options.groupId(manifest.group()).toString());
         isNew = !Files.exists(group) && watermark.value() == Watermark.NONE;
         if (!isNew) {
             new LogInspection(group, watermark.value()).run();
         }
+        spareRoom = SpareRoom.take(root);
     }
 
     /** This directory, for the decision whether its coordinator may take part. */

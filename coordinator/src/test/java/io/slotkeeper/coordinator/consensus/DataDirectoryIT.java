@@ -68,6 +68,8 @@ class DataDirectoryIT {
         Path segment = only("log_inprogress_\\d+");
         byte[] sound = Files.readAllBytes(segment);
         int end = soundEnd(segment);
+        Path spare = data.resolve(SpareRoom.FILE);
+        Files.delete(spare);
         for (int position = 0; position < end; position++) {
             overwrite(segment, position, sound[position] ^ (1 << (position % 8)));
             assertThatThrownBy(() -> DataDirectory.open(group.options("c1"), LogGroup.FORMED)
@@ -77,7 +79,9 @@ class DataDirectoryIT {
             overwrite(segment, position, sound[position]);
         }
         assertThat(segment).hasBinaryContent(sound);
+        assertThat(spare).as("room taken in a refused directory").doesNotExist();
         assertRecovers();
+        assertThat(spare).isNotEmptyFile();
     }
 
     private static void overwrite(Path file, int position, int value) throws IOException {
