@@ -15,6 +15,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,11 +27,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slots were given away, and their new owner may have lost the keys: the copies that the old one still holds bring them back. */
 class RestoreKeysIT {
-    private static final SlotSet SLOTS = SlotSet.parse("100-299");
-    private static final List<String> KEYS = IntStream.range(0, 30_000)
+    private static final SlotSet SLOTS = SlotSet.parse("100-139");
+    private static final List<String> SCATTERED = IntStream.range(0, 30_000)
             .mapToObj(i -> "key" + i)
             .filter(key -> SLOTS.contains(KeySlot.of(key.getBytes(StandardCharsets.US_ASCII))))
             .toList();
+
+    /** One slot holds more than the agent takes at once. */
+    private static final List<String> KEYS = Stream.concat(
+                    SCATTERED.stream(), IntStream.range(0, 600).mapToObj(i -> "{" + SCATTERED.get(3) + "}" + i))
+            .toList();
+
+    /** An order gets a step further even if its time is over before that: so the number of orders does not depend on the machine. */
+    private static final long NO_TIME = 0;
+
+    private static final int MOST_ORDERS = 200;
 
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();
@@ -49,8 +60,8 @@ class RestoreKeysIT {
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             assertThat(target.command("SET", KEYS.get(0), "new")).isEqualTo("OK");
 
-            repeat(harness, new SlotOrder.RestoreKeys(SLOTS, harness.endpoint(1), 20, LOST));
-            repeat(harness, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250));
+            repeat(harness, restore(harness, SLOTS, LOST));
+            repeat(harness, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
             assertThat(source.command("DBSIZE")).isEqualTo(0L);
@@ -81,19 +92,88 @@ class RestoreKeysIT {
         }
     }
 
-    /** A node that is made to give slots up deletes their keys, and its history says nothing of that. */
+    /**
+     * A node that is made to give slots up deletes their keys, and its history says nothing of that. Those that it has got back since prove
+     * nothing: not when a new leader asks, not when the agent has to begin anew.
+     */
     @Test
     void anOwnerWithoutAnyKeyGetsThemAll() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Optional<HistoryPoint> reached = give(harness, source);
+            Order first = restore(harness, SLOTS, give(harness, source));
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
+            restoreSome(harness, first, target);
 
-            repeat(harness, new SlotOrder.RestoreKeys(SLOTS, harness.endpoint(1), 20, reached));
+            assertThat(isOver(harness.done(0, restore(harness, SLOTS, Optional.empty()))))
+                    .isFalse();
+            cutOff(harness, first, target);
+            repeat(harness, first);
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
         }
+    }
+
+    /** As after a restart from an older file. */
+    @Test
+    void anOwnerThatLosesKeysAgainGetsThemAgain() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            give(harness, source);
+            Order order = restore(harness, SLOTS, LOST);
+            assertThat(target.command("FLUSHALL")).isEqualTo("OK");
+            restoreSome(harness, order, target);
+
+            assertThat(target.command("FLUSHALL")).isEqualTo("OK");
+            cutOff(harness, order, target);
+            repeat(harness, order);
+
+            assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
+        }
+    }
+
+    @Test
+    void twoWindowsTakeTurns() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            Optional<HistoryPoint> reached = give(harness, source);
+            assertThat(target.command("FLUSHALL")).isEqualTo("OK");
+            List<Order> open = new ArrayList<>(List.of(
+                    restore(harness, SlotSet.parse("100-119"), reached),
+                    restore(harness, SlotSet.parse("120-139"), reached)));
+
+            for (int i = 0; i < MOST_ORDERS; i++) {
+                open.removeIf(order -> isOver(harness.done(0, order)));
+            }
+
+            assertThat(open).isEmpty();
+            assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
+        }
+    }
+
+    private static void restoreSome(AgentHarness harness, Order order, RedisProbe target) {
+        for (int i = 0; i < MOST_ORDERS && target.command("DBSIZE").equals(0L); i++) {
+            harness.done(0, order);
+        }
+        assertThat((Long) target.command("DBSIZE")).isBetween(1L, KEYS.size() - 1L);
+    }
+
+    /** Breaks the connections to the owner, and lets an order find that out. */
+    private static void cutOff(AgentHarness harness, Order order, RedisProbe target) {
+        target.command("CLIENT", "KILL", "TYPE", "normal");
+        assertThat(IntStream.range(0, MOST_ORDERS)
+                        .anyMatch(i -> harness.order(0, order).result() != CommandReply.Result.DONE))
+                .isTrue();
+    }
+
+    private static Order restore(AgentHarness harness, SlotSet slots, Optional<HistoryPoint> copied) {
+        return new SlotOrder.RestoreKeys(slots, harness.endpoint(1), NO_TIME, copied);
+    }
+
+    private static boolean isOver(CommandReply reply) {
+        return MoveFigures.of(reply.figures()).left() == 0;
     }
 
     /** Copies all keys and gives the slots away; the source keeps its copies. Returns where the target's history was. */
@@ -109,9 +189,9 @@ class RestoreKeysIT {
     }
 
     private static CommandReply repeat(AgentHarness harness, Order order) {
-        return IntStream.range(0, 200)
+        return IntStream.range(0, MOST_ORDERS)
                 .mapToObj(i -> harness.done(0, order))
-                .filter(reply -> MoveFigures.of(reply.figures()).left() == 0)
+                .filter(RestoreKeysIT::isOver)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(order.toString()));
     }

@@ -20,6 +20,7 @@ final class KeyList {
 
     private static final int SLOTS_AT_ONCE = 64;
     private static final String ALL_KEYS = "1000000000";
+    private static final String BROKEN = "the connection that lists keys broke";
 
     private final NetSocket node;
     private final Runnable listed;
@@ -47,11 +48,7 @@ final class KeyList {
         this.failed = failed;
         slots.stream().forEach(this.slots::add);
         node.handler(this::received);
-        node.closeHandler(end -> {
-            if (isListing() || !slots.isEmpty()) {
-                failed.accept("the connection that lists keys broke");
-            }
-        });
+        node.closeHandler(end -> failed.accept(BROKEN));
     }
 
     /** Whether the keys of a slot have been asked for: later ones are in no list. */
@@ -83,9 +80,9 @@ final class KeyList {
         if (names.size() >= KEYS_AT_ONCE / 2) {
             return;
         }
-        if (isListing()) {
-            node.resume();
-        } else if (!slots.isEmpty()) {
+        // The last piece of an answer may have paused the connection too.
+        node.resume();
+        if (!isListing() && !slots.isEmpty()) {
             ask();
         }
     }
@@ -99,7 +96,7 @@ final class KeyList {
             answersLeft++;
             out.command("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), ALL_KEYS);
         }
-        node.write(Dialogue.bufferOf(out));
+        node.write(Dialogue.bufferOf(out)).onFailure(closed -> failed.accept(BROKEN));
     }
 
     private void received(Buffer chunk) {

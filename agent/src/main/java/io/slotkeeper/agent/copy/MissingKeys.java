@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Asks the owner of slots which keys it does not have. On a connection of its own; all on the agent's event loop. */
 public final class MissingKeys {
-    private static final String NAME = "slotkeeper-restore";
+    static final String NAME = "slotkeeper-restore";
     /** What {@code PTTL} answers; the agents' user has the right to ask that. */
     private static final String NO_SUCH_KEY = ":-2";
 
@@ -49,7 +49,10 @@ public final class MissingKeys {
         slots.stream().forEach(slot -> counts.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
         return Dialogue.read(socket, new RespWriter().command("INFO", "replication"))
                 .map(InfoReply::parse)
-                .compose(now -> now.isPrimary() && copied.isIn(now.text("master_replid"), now.offset(), now.resumed())
+                .compose(now -> now.isPrimary()
+                        ? Future.succeededFuture(now)
+                        : Future.<InfoReply>failedFuture("the owner is a replica"))
+                .compose(now -> copied.isIn(now.text("master_replid"), now.offset(), now.resumed())
                         ? Dialogue.ask(socket, counts, slots.size())
                                 .map(answers -> answers.lines().anyMatch(MissingKeys::isSome))
                         : Future.succeededFuture(false));

@@ -28,7 +28,21 @@ public final class FinishedCopies {
         points.put(slots, reached);
     }
 
-    public Optional<HistoryPoint> of(SlotSet slots) {
-        return Optional.ofNullable(points.get(slots));
+    /** The target has lost keys. No place in its history proves anything from now on, whoever names one. */
+    void lost(SlotSet slots) {
+        points.put(slots, HistoryPoint.NOWHERE);
+    }
+
+    /**
+     * Where the target had all keys.
+     *
+     * @param told what the leader knows
+     */
+    HistoryPoint of(SlotSet slots, Optional<HistoryPoint> told) {
+        Optional<HistoryPoint> own = Optional.ofNullable(points.get(slots));
+        return own.filter(HistoryPoint.NOWHERE::equals)
+                .or(() -> told)
+                .or(() -> own)
+                .orElse(HistoryPoint.NOWHERE);
     }
 }

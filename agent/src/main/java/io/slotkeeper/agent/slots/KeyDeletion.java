@@ -40,17 +40,23 @@ final class KeyDeletion {
         this.untilNanos = untilNanos;
     }
 
-    /** Tells whether it came to the last slot within the time. Only another count tells whether no key is left. */
+    /**
+     * Deletes some even if the time is over already. Tells whether it came to the last slot within the time; only another count tells whether no key is left.
+     */
     static Future<Boolean> run(NodeCommands node, List<Holding> slots, long untilNanos) {
         KeyDeletion deletion = new KeyDeletion(node, slots, untilNanos);
-        deletion.goOn();
+        deletion.deleteSome();
         return deletion.end.future();
+    }
+
+    private void deleteSome() {
+        node.ask(nextLists()).compose(this::unlink).onComplete(deleted -> goOn(), end::fail);
     }
 
     private void goOn() {
         boolean inTime = System.nanoTime() - untilNanos <= 0;
         if (inTime && !left.isEmpty()) {
-            node.ask(nextLists()).compose(this::unlink).onComplete(deleted -> goOn(), end::fail);
+            deleteSome();
         } else {
             end.complete(inTime);
         }

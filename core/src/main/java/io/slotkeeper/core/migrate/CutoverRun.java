@@ -204,6 +204,7 @@ final class CutoverRun extends WindowRun {
             return false;
         }
         asked = false;
+        keysLost();
         String lost =
                 "shard " + to.id() + " does not own slots " + slots + " that it was given; their keys are kept at "
                         + source.abbreviated() + " of shard " + window().move().from();
@@ -226,8 +227,15 @@ final class CutoverRun extends WindowRun {
         order(from.primary(), from.id(), order, ORDER_MILLIS, result -> {
             if (result.done() && MoveFigures.of(result.figures()).left() == 0) {
                 wholeEpochs = epochs;
+            } else if (result.done()) {
+                keysLost();
             }
         });
+    }
+
+    /** Neither the target's history nor the keys that it has by now prove any more that clients have deleted the others. */
+    private void keysLost() {
+        copied(List.of(), Optional.of(HistoryPoint.NOWHERE));
     }
 
     /** The slots went to other shards, without their keys. Where the source is not the one that got them its copies must go. */

@@ -10,6 +10,9 @@ import java.util.Optional;
  * @param offset in bytes
  */
 public record HistoryPoint(long history, long offset) {
+    /** A place that no data holds. */
+    public static final HistoryPoint NOWHERE = new HistoryPoint(0, Long.MAX_VALUE);
+
     private static final int HISTORY_DIGITS = 12;
     private static final String HISTORY = "history";
     private static final String OFFSET = "offset";

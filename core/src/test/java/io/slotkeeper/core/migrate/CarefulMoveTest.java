@@ -130,15 +130,7 @@ class CarefulMoveTest {
     /** The source deletes its copies only when the new primary has them all again. */
     @Test
     void aNewPrimaryOfTheTargetGetsWhatItLacks() {
-        while (!port.hasWindow(MoveWindow.State.SWITCHED)) {
-            go(1);
-        }
-        SlotSet given = operation().journal().windows().stream()
-                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
-                .findFirst()
-                .orElseThrow()
-                .move()
-                .slots();
+        SlotSet given = goUntilSwitched();
         Shard target = port.state.map().shard("s2").orElseThrow();
         Node heir = target.replicas().get(0);
         long epoch = port.state.nextElectionEpoch(target);
@@ -169,5 +161,40 @@ class CarefulMoveTest {
         assertThat(port.trace)
                 .as("what clients have deleted since the copy ended can be told from what was lost")
                 .anyMatch(line -> line.contains("RestoreKeys") && line.contains(FakePort.COPIED.toString()));
+    }
+
+    /** No election says so, and the keys of its other slots are there. */
+    @Test
+    void aTargetThatGaveASlotUpGetsItsKeysBack() {
+        SlotSet given = goUntilSwitched();
+        Node target = port.state.map().shard("s2").orElseThrow().primary();
+        while (!port.owned(target).containsAll(given)) {
+            go(1);
+        }
+        FakeSlots node = port.node(target.id());
+        node.owners.put(
+                given.first(),
+                port.state.map().shard("s1").orElseThrow().primary().id());
+        node.keys.remove(given.first());
+        go(200);
+        assertThat(port.warnings).anyMatch(warning -> warning.startsWith("SLOTS_GIVEN_UP"));
+
+        node.owners.put(given.first(), target.id());
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(given.stream().mapToObj(node.keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
+    }
+
+    private SlotSet goUntilSwitched() {
+        while (!port.hasWindow(MoveWindow.State.SWITCHED)) {
+            go(1);
+        }
+        return operation().journal().windows().stream()
+                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
+                .findFirst()
+                .orElseThrow()
+                .move()
+                .slots();
     }
 }

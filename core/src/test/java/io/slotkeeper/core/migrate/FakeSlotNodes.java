@@ -136,11 +136,7 @@ class FakeSlotNodes {
             return new Result(true, "", Map.of());
         }
         if (order instanceof SlotOrder.RestoreKeys restore) {
-            restore.slots().stream().filter(nodes.get(id).copies::containsKey).forEach(slot -> nodes.get(
-                            restore.owner().id())
-                    .keys
-                    .putIfAbsent(slot, nodes.get(id).copies.get(slot)));
-            return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
+            return node(id).restore(node(restore.owner().id()), restore);
         }
         if (order instanceof SlotOrder.PurgeSlots purge) {
             return node(id).purge(id, purge);

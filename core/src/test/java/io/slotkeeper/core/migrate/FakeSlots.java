@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What one node believes and holds. */
@@ -49,5 +50,18 @@ final class FakeSlots {
             importing.remove(slot);
         });
         return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
+    }
+
+    /** One slot for each order, by an agent that remembers nothing: it has restarted since the last one. */
+    Result restore(FakeSlots owner, SlotOrder.RestoreKeys order) {
+        boolean deleted = order.copied().equals(Optional.of(FakeSlotNodes.COPIED))
+                && order.slots().stream().anyMatch(owner.keys::containsKey);
+        int[] lacking = order.slots().stream()
+                .filter(slot -> !deleted && copies.containsKey(slot) && !owner.keys.containsKey(slot))
+                .toArray();
+        if (lacking.length > 0) {
+            owner.keys.put(lacking[0], copies.get(lacking[0]));
+        }
+        return new Result(true, "", new MoveFigures(0, 0, lacking.length, 0).toMap());
     }
 }

@@ -1,0 +1,142 @@
+package io.slotkeeper.agent.slots;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.HeldKeys;
+import io.slotkeeper.agent.copy.MissingKeys;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.order.Retry;
+import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Sends the owner of slots what it has lost of their keys, a batch at a time: {@code PTTL} there, {@code MIGRATE … COPY} here, which
+ * overwrites nothing. How far it has come counts only as long as its connections last: an owner that restarts may lose keys again. All on the
+ * agent's event loop.
+ */
+final class KeyRestore {
+    private static final long TIMEOUT_MILLIS = 1000;
+
+    private final NodeCommands node;
+    private final SlotSet slots;
+    private final Endpoint owner;
+    private final MigrateCommand migrate;
+    private final HeldKeys held;
+    private final MissingKeys missing;
+    /** Slots whose keys are still to be listed. */
+    private SlotSet unlisted;
+
+    private Future<Integer> turn = Future.succeededFuture();
+
+    KeyRestore(Vertx vertx, AgentOptions options, NodeCommands node, SlotOrder.RestoreKeys order) {
+        this.node = node;
+        this.slots = order.slots();
+        this.owner = order.owner();
+        this.migrate = new MigrateCommand(owner, options.credentials());
+        this.held = new HeldKeys(vertx, options);
+        this.missing = new MissingKeys(vertx, options, owner);
+        this.unlisted = slots;
+    }
+
+    boolean sendsTo(Endpoint other) {
+        return owner.equals(other);
+    }
+
+    /**
+     * Finds out whether the owner may have lost keys, and sends none.
+     *
+     * @param copied where its history was when it had all of them
+     * @return how many slots are to be looked at
+     */
+    Future<Integer> begin(HistoryPoint copied) {
+        turn = missing.open()
+                .compose(open -> missing.areDeleted(slots, copied))
+                .compose(deleted ->
+                        deleted ? Future.succeededFuture(slots) : held.open().compose(open -> withoutCopies()))
+                .map(needless -> {
+                    unlisted = slots.minus(needless);
+                    return left();
+                });
+        return turn;
+    }
+
+    /** They get no mark, which Valkey could take for a reason to claim them. Where keys are hidden, a count says nothing. */
+    private Future<SlotSet> withoutCopies() {
+        int[] all = slots.stream().toArray();
+        return node.run(AtomicSlotsHandler.COMMAND)
+                .compose(known -> known.isError() || AtomicSlotsHandler.takesSlots(known)
+                        ? Future.succeededFuture(SlotSet.empty())
+                        : node.ask(SlotCommands.count(slots))
+                                .map(counts -> SlotSet.ofSlots(IntStream.range(0, all.length)
+                                        .filter(i -> !counts.get(i).isError()
+                                                && counts.get(i).number() == 0)
+                                        .map(i -> all[i]))));
+    }
+
+    /**
+     * Goes on for a while, and for one batch at least. Who asks while that is under way gets the same answer.
+     *
+     * @return how many slots are left
+     */
+    Future<Integer> goOn(long millis) {
+        if (turn.isComplete()) {
+            long until = System.nanoTime() + millis * 1_000_000;
+            turn = Retry.until(
+                    () -> nextBatch().compose(this::restore).map(sent -> leftIfOver(until)), Future::succeededFuture);
+        }
+        return turn;
+    }
+
+    private Optional<Integer> leftIfOver(long untilNanos) {
+        return left() == 0 || System.nanoTime() - untilNanos >= 0 ? Optional.of(left()) : Optional.empty();
+    }
+
+    private int left() {
+        return unlisted.size() + (held.hasMore() ? 1 : 0);
+    }
+
+    /** A node that does not own a slot reads its keys only while it imports it. */
+    private Future<List<Buffer>> nextBatch() {
+        if (held.hasMore()) {
+            return held.next();
+        }
+        int slot = unlisted.first();
+        unlisted = unlisted.minus(SlotSet.of(SlotRange.of(slot)));
+        return node.run(SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, owner.id()))
+                .compose(marked -> marked.isError()
+                        ? Future.failedFuture("the copies of slot " + slot + " cannot be read: " + marked.error())
+                        : held.first(slot));
+    }
+
+    private Future<Void> restore(List<Buffer> keys) {
+        return keys.isEmpty() ? Future.succeededFuture() : missing.of(keys).compose(this::send);
+    }
+
+    private Future<Void> send(List<Buffer> keys) {
+        if (keys.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return node.run(migrate.copyOf(keys, TIMEOUT_MILLIS)).compose(reply -> {
+            if (!reply.isError()) {
+                return Future.succeededFuture();
+            }
+            // A client has written one meanwhile. Only the first refusal is told, so the owner is asked again.
+            return reply.error().contains("BUSYKEY") ? restore(keys) : Future.failedFuture(migrate.problem(reply));
+        });
+    }
+
+    /** Closes the connections; a turn that is under way fails. */
+    void close() {
+        held.close();
+        missing.close();
+    }
+}
