@@ -20,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -69,12 +71,7 @@ class CopyLimitsIT {
             harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 10_000));
             prepare(harness);
             harness.done(0, copy(harness, CopyStep.BEGIN));
-            boolean few = IntStream.range(0, 100)
-                    .anyMatch(i -> MoveFigures.of(harness.done(0, copy(harness, CopyStep.GO_ON))
-                                            .figures())
-                                    .left()
-                            == 0);
-            assertThat(few).isTrue();
+            repeat(harness, CopyStep.GO_ON);
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS);
         }
     }
@@ -103,6 +100,59 @@ class CopyLimitsIT {
             assertThat(harness.view(0).runId()).as("after %s", text).isEqualTo(run);
             assertThat(source.command("SET", TAG, "after")).isEqualTo("OK");
         }
+    }
+
+    /** No leader asks for a while, and the names of the keys that change are more than an agent's heap. */
+    @Test
+    void aCopyThatFallsFarBehindBeginsAnew() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
+            prepare(harness);
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+            repeat(harness, CopyStep.GO_ON);
+
+            for (int i = 0; i < 3000; i++) {
+                source.command("SET", TAG + i + VALUE, "v", "PX", "1");
+            }
+
+            Awaitility.await().until(() -> figure(source, "replication", "connected_slaves") == 0);
+            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text()).contains("too many keys have changed");
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+        }
+    }
+
+    /** Other words of that length are taken for values. */
+    @Test
+    void veryLongKeysAreFollowedWhereverTheyStandInACommand() {
+        String name = TAG + "k".repeat(70_000);
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            source.command("MSET", name + "set", "old", name + "deleted", "old");
+            source.command("RPUSH", TAG + "list", "2", "1");
+            prepare(harness);
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+            repeat(harness, CopyStep.GO_ON);
+
+            source.command("MSET", TAG, "new", name + "set", "new");
+            source.command("RENAME", TAG, name + "renamed");
+            source.command("SORT", TAG + "list", "STORE", name + "sorted");
+            source.command("DEL", TAG + "list", name + "deleted");
+            repeat(harness, CopyStep.FINISH);
+            harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
+
+            assertThat(target.get(name + "set")).contains("new");
+            assertThat(target.get(name + "renamed")).contains("new");
+            assertThat(target.command("LLEN", name + "sorted")).isEqualTo(2L);
+            assertThat(target.get(name + "deleted")).isEmpty();
+        }
+    }
+
+    private static void repeat(AgentHarness harness, CopyStep step) {
+        boolean over = IntStream.range(0, 100)
+                .mapToObj(i -> harness.done(0, copy(harness, step)))
+                .anyMatch(reply -> MoveFigures.of(reply.figures()).left() == 0);
+        assertThat(over).as("%s comes to an end", step).isTrue();
     }
 
     private static long figure(RedisProbe node, String section, String name) {

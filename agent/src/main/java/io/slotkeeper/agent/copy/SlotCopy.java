@@ -9,6 +9,7 @@ import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.migrate.CopyPace;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.core.slot.KeySlot;
@@ -18,13 +19,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One copy of the keys of some slots, from its beginning until the target may take the slots over.
@@ -43,15 +40,6 @@ public final class SlotCopy {
     public static final String CONNECTION_NAME = "slotkeeper-copy:";
 
     private static final String SOURCE_NAME = "slotkeeper-source";
-    /** So few keys are copied within a millisecond or two, while writes wait. */
-    private static final int FEW = 50;
-
-    /** So many bytes of the agent's small heap the names of changed keys may take before they are copied at once. */
-    private static final long MANY_BYTES = 2 << 20;
-
-    /** What a name takes besides itself. */
-    private static final int NAME_BYTES = 100;
-
     private static final long CONFIRM_MILLIS = 500;
     /** Writes wait for the answer. */
     private static final int ASK_MILLIS = 100;
@@ -76,8 +64,7 @@ public final class SlotCopy {
     private long arrivedNanos = System.nanoTime();
 
     private Optional<KeyList> names = Optional.empty();
-    private final Set<ByteBuffer> changed = new LinkedHashSet<>();
-    private long changedBytes;
+    private final ChangedKeys changed = new ChangedKeys();
     private long keys;
     /** All keys that were listed have reached as many replicas of the target as are wanted. */
     private boolean confirmed;
@@ -246,6 +233,7 @@ public final class SlotCopy {
         sockets.close();
         turn.ifPresent(promise -> promise.tryFail(problem));
         turn = Optional.empty();
+        changed.clear();
     }
 
     private void fail(String why) {
@@ -260,7 +248,7 @@ public final class SlotCopy {
         if (turn.isEmpty() || !memory.orElseThrow().mayTake(pump.orElseThrow().bytes())) {
             return Optional.empty();
         }
-        boolean many = changedBytes >= MANY_BYTES;
+        boolean many = changed.areMany();
         if (many || listed.isOver()) {
             pace.hurry();
         } else if (givesWay()) {
@@ -276,13 +264,7 @@ public final class SlotCopy {
         if (changed.isEmpty() || !(many || listed.isOver()) || isDueToConfirm()) {
             return Optional.empty();
         }
-        Iterator<ByteBuffer> oldest = changed.iterator();
-        ByteBuffer key = oldest.next();
-        oldest.remove();
-        changedBytes -= key.remaining() + NAME_BYTES;
-        byte[] name = new byte[key.remaining()];
-        key.get(name);
-        return Optional.of(name);
+        return Optional.of(changed.removeOldest());
     }
 
     /** Whether the nodes' clients go first for a moment; the copy goes on by itself then. */
@@ -304,7 +286,7 @@ public final class SlotCopy {
 
     /** The target's replicas have much to catch up with: better now than while writes wait. */
     private boolean isDueToConfirm() {
-        return !confirmed && !isFinishing() && changed.size() <= FEW && changedBytes < MANY_BYTES;
+        return !confirmed && !isFinishing() && changed.areFew() && !changed.areMany();
     }
 
     private void goOn() {
@@ -314,7 +296,7 @@ public final class SlotCopy {
         KeyList listed = names.orElseThrow();
         listed.goOn();
         pump.get().goOn();
-        boolean few = isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.size() <= FEW;
+        boolean few = isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.areFew();
         boolean settled = pump.get().isIdle() || (confirmed && !isFinishing());
         if (listed.isOver() && few && settled) {
             if (confirmed) {
@@ -348,6 +330,7 @@ public final class SlotCopy {
 
     private final class Changes implements ChangeScanner.Changes {
         private static final long LOOK_MILLIS = 50;
+        private static final long STALLED_NANOS = 250_000_000;
 
         private boolean looking;
 
@@ -355,8 +338,14 @@ public final class SlotCopy {
         public void changed(byte[] key) {
             boolean listed =
                     names.filter(list -> list.wasAsked(KeySlot.of(key))).isPresent();
-            if (listed && changed.add(ByteBuffer.wrap(key))) {
-                changedBytes += key.length + NAME_BYTES;
+            if (listed && problem.isEmpty()) {
+                changed.add(key);
+            }
+            if (changed.areTooMany()) {
+                String why = "too many keys have changed in slots " + slots() + " since they were copied";
+                // While no leader asks, or a node hangs, they pile up at any speed: then a new beginning is enough.
+                boolean outrun = turn.isPresent() && System.nanoTime() - arrivedNanos < STALLED_NANOS;
+                fail(outrun ? MoveProblem.KEYS_CHANGE_TOO_FAST.say(why) : why);
             }
         }
 
