@@ -101,19 +101,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void aPlannedStopHandsTheLeadershipOver() {
-        String leader = cluster.leader();
-        long begin = System.nanoTime();
-        cluster.coordinator(leader).terminate();
-        cluster.coordinator(leader).awaitExit(SystemCluster.SOON);
-        System.out.printf("Stopped after %.0f ms%n", (System.nanoTime() - begin) / 1e6);
-        String next = cluster.leader();
-        assertThat(next).isNotEqualTo(leader);
-        assertThat(cluster.coordinator(leader).output()).contains("has handed the leadership to " + next);
-    }
-
-    @Test
-    void aRollingRestartDisturbsNobody() throws InterruptedException {
+    void aRollingRestartHandsTheLeadershipOverAndDisturbsNobody() throws InterruptedException {
         cluster.awaitCalm();
         long version = cluster.version();
         long history = cluster.historyEnd();
@@ -123,8 +111,17 @@ class CoordinatorGroupIT {
                 .follow((frame, text) -> seen.add(FrameRecorder.versionOf(frame)), stopped::get));
         reader.start();
         try (WriteLoad load = cluster.load(2)) {
-            for (String id : cluster.coordinatorIds()) {
-                restart(id);
+            String leader = cluster.leader();
+            for (String id : Stream.concat(Stream.of(leader), cluster.followers().stream())
+                    .toList()) {
+                cluster.coordinator(id).terminate();
+                cluster.coordinator(id).awaitExit(SystemCluster.SOON);
+                if (id.equals(leader)) {
+                    assertThat(cluster.coordinator(id).output())
+                            .contains("has handed the leadership to " + cluster.leader());
+                }
+                cluster.coordinator(id).start();
+                cluster.awaitCoordinator(id);
                 // Whether or not it leads: a follower forwards.
                 Promote.bySwitchover(cluster.rest(id), "s2");
             }
@@ -148,18 +145,6 @@ class CoordinatorGroupIT {
                         "a new primary may be told to feed its replicas, and on a slow machine leases get longer and a switchover is undone")
                 .isSubsetOf(
                         "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD", "LEASE_LONGER", "LEASE_SHORTER");
-    }
-
-    private static void restart(String id) {
-        long begin = System.nanoTime();
-        cluster.coordinator(id).terminate();
-        cluster.coordinator(id).awaitExit(SystemCluster.SOON);
-        long stopped = System.nanoTime();
-        cluster.coordinator(id).start();
-        cluster.awaitCoordinator(id);
-        System.out.printf(
-                "%s stopped in %.0f ms, started in %.0f ms%n",
-                id, (stopped - begin) / 1e6, (System.nanoTime() - stopped) / 1e6);
     }
 
     /** The leader's answer can be there before the record that it tells of. */
@@ -322,7 +307,9 @@ class CoordinatorGroupIT {
                 cluster.coordinator(leader).start();
                 cluster.awaitCoordinator(leader);
                 System.out.printf("%s is back after %.0f ms%n", leader, (System.nanoTime() - begin) / 1e6);
-                Await.pass(begin, BETWEEN_KILLS);
+                if (kill + 1 < KILLS) {
+                    Await.pass(begin, BETWEEN_KILLS);
+                }
             }
         });
         // Of the answer: a coordinator that has just started may be asked, and be behind.
