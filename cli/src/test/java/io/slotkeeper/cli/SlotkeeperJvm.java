@@ -32,6 +32,7 @@ public final class SlotkeeperJvm {
             "-XX:CompileThresholdScaling=4",
             "-XX:-UsePerfData",
             "-XX:MetaspaceSize=96m",
+            "-XX:+ExitOnOutOfMemoryError",
             "-Xshare:auto",
             "-Xlog:cds=off",
             "-Xlog:cds+dynamic=off",

@@ -15,6 +15,7 @@ final class LauncherOptions {
             "-Xms8m",
             "-Xmn2m",
             "-Xmx48m",
+            "-XX:+ExitOnOutOfMemoryError",
             "-XX:MinHeapFreeRatio=25",
             "-XX:MarkSweepDeadRatio=0",
             "-Xss512k",
@@ -33,6 +34,7 @@ final class LauncherOptions {
             "-XX:NewRatio=8",
             "-XX:SurvivorRatio=5",
             "-Xmx768m",
+            "-XX:+ExitOnOutOfMemoryError",
             "-XX:C1MaxInlineSize=25",
             "-XX:StringTableSize=4096",
             "-Dsun.reflect.inflationThreshold=1000");
