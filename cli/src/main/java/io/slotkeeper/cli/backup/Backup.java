@@ -158,7 +158,7 @@ public final class Backup {
             } catch (IOException e) {
                 dump.close();
                 waitAfter(e, attempt, dump.shard().id());
-                dump = prepare(dump.shard(), open);
+                dump = prepare(ShardMap.of(client).shard(dump.shard().id()), open);
             }
         }
     }

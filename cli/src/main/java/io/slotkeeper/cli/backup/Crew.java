@@ -68,11 +68,8 @@ final class Crew implements AutoCloseable {
             if (e.getCause() instanceof RuntimeException failure) {
                 throw failure;
             }
-            if (e.getCause() instanceof OutOfMemoryError) {
-                throw new IOException(
-                        "a value does not fit into the memory of this command: give it more, as by"
-                                + " SLOTKEEPER_JAVA_OPTS=-Xmx4g",
-                        e);
+            if (e.getCause() instanceof OutOfMemoryError full) {
+                throw RestoreFailure.of(full);
             }
             throw new IllegalStateException(e.getCause());
         }

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.backup;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final RestoreTarget target;
-    private final boolean replace;
+    private final SlotSet replaced;
     private final RestoreCount count;
     private final KeyedPipeline<Sent> pipeline;
     private List<Sent> again = new ArrayList<>();
@@ -31,9 +32,10 @@ final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent
     /** A key, and whether it may be there already since an answer was lost. */
     record Sent(DumpedKey key, boolean unsure) {}
 
-    KeyWriter(RestoreTarget target, boolean replace, RestoreCount count) {
+    /** @param replaced in other slots a key that is there stays as it is */
+    KeyWriter(RestoreTarget target, SlotSet replaced, RestoreCount count) {
         this.target = target;
-        this.replace = replace;
+        this.replaced = replaced;
         this.count = count;
         this.pipeline = new KeyedPipeline<>(target, this);
     }
@@ -54,7 +56,7 @@ final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent
     private void send(Sent next) throws IOException {
         DumpedKey key = next.key();
         byte[] expires = Long.toString(key.expiresAtMillis()).getBytes(StandardCharsets.US_ASCII);
-        if (replace) {
+        if (replaced.contains(key.slot())) {
             pipeline.send(
                     key.slot(),
                     next,

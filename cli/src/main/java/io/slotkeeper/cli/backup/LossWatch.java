@@ -23,7 +23,7 @@ public final class LossWatch implements Closeable {
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
     private Map<String, Server> servers;
 
-    private record Server(ShardNode node, long epoch, String run, long evicted) {
+    private record Server(ShardNode node, SlotSet slots, long epoch, String run, long evicted) {
         boolean isSame(Server other) {
             return epoch == other.epoch && run.equals(other.run);
         }
@@ -45,11 +45,13 @@ public final class LossWatch implements Closeable {
         Map<String, Server> before = servers;
         servers = servers();
         SlotSet lost = SlotSet.empty();
-        for (ShardMap.Shard shard : target.shards()) {
-            Server now = servers.get(shard.id());
-            Server then = before.getOrDefault(shard.id(), now);
+        // Not by the target's map, which other threads renew.
+        for (Map.Entry<String, Server> shard : servers.entrySet()) {
+            Server now = shard.getValue();
+            Server then = before.getOrDefault(shard.getKey(), now);
             if (!now.isSame(then)) {
-                lost = lost.union(shard.slots());
+                // Slots that have moved away since have taken the gap along.
+                lost = lost.union(then.slots()).union(now.slots());
             } else if (now.evicted() > then.evicted()) {
                 throw new RestoreFailure("it does not fit: " + now.node() + " has thrown away "
                         + (now.evicted() - then.evicted())
@@ -89,7 +91,7 @@ public final class LossWatch implements Closeable {
         }
         String run = link.require("INFO", "server").info("run_id");
         Answer stats = link.require("INFO", "stats");
-        return new Server(node, shard.epoch(), run, stats.number("evicted_keys"));
+        return new Server(node, shard.slots(), shard.epoch(), run, stats.number("evicted_keys"));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.dump.DumpReader;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -113,21 +114,23 @@ public final class Restore {
                                         .toList(),
                                 replace);
             }
-            pass(source, target, crew, replace, count);
+            pass(source, target, crew, SlotSet.all(), count);
             if (pattern.isEmpty() && source.manifest().declared() != null) {
                 source.manifest().declared().restore(client, replace, listener);
             }
-            while (!watch.lost().isEmpty()) {
+            for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
                 listener.accept("A primary was replaced, or has restarted: keys that it may lack are restored again.");
-                pass(source, target, crew, false, new RestoreCount());
+                pass(source, target, crew, lost, new RestoreCount());
             }
         }
     }
 
-    private void pass(BackupSource source, RestoreTarget target, Crew crew, boolean replaces, RestoreCount counted)
+    /** @param doubtful slots whose keys may still be what they were before the restore; those of others only their clients have changed */
+    private void pass(BackupSource source, RestoreTarget target, Crew crew, SlotSet doubtful, RestoreCount counted)
             throws IOException, InterruptedException {
+        SlotSet replaced = replace ? doubtful : SlotSet.empty();
         crew.all(source.manifest().dumps().stream()
-                .<Callable<Boolean>>map(dump -> () -> restore(source, dump, new KeyWriter(target, replaces, counted)))
+                .<Callable<Boolean>>map(dump -> () -> restore(source, dump, new KeyWriter(target, replaced, counted)))
                 .toList());
     }
 

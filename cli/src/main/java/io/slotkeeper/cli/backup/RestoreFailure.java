@@ -24,6 +24,13 @@ public final class RestoreFailure extends IOException {
                         : node + " refuses a key: " + error.text());
     }
 
+    /** The command's own heap is full. */
+    public static IOException of(OutOfMemoryError full) {
+        return new IOException(
+                "a value does not fit into the memory of this command: give it more, as by SLOTKEEPER_JAVA_OPTS=-Xmx4g",
+                full);
+    }
+
     /** Whether the server is too old for a value. */
     public static boolean isUnreadable(Answer answer) {
         return answer.isError()

@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
 
 /** Everything of a cluster is saved while it works, and restored into one of another shape. */
 @OnSharedCluster
@@ -141,6 +143,48 @@ class BackupIT {
                 probe.command("FLUSHALL");
             }
         });
+    }
+
+    /** A new primary that lacks the last writes holds the very values that were to be replaced. */
+    @Test
+    void whatWasReplacedIsReplacedAgainAfterAnElection(SystemCluster cluster) {
+        Path backup = temporary.resolve("backup");
+        try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()));
+                RedisProbe slow = cluster.probe(cluster.primary("s3"))) {
+            String lost = keyOf(cluster, "s1");
+            String rewritten = keyOf(cluster, "s2");
+            List<String> keys = List.of(lost, rewritten, keyOf(cluster, "s3"));
+            keys.forEach(key -> client.set(key, "saved"));
+            assertThat(cluster.cli("backup", "--to=" + backup).code()).isZero();
+            keys.forEach(key -> client.set(key, "spoilt"));
+
+            slow.command("CLIENT", "PAUSE", "30000", "WRITE");
+            CompletableFuture<CommandResult> restoring = CompletableFuture.supplyAsync(
+                    () -> cluster.cli("restore", backup.toString(), "--match=replaced*", "--replace"));
+            Await.until(
+                    SystemCluster.SOON,
+                    restoring::toString,
+                    () -> client.get(lost).equals("saved")
+                            && client.get(rewritten).equals("saved"));
+            client.set(lost, "spoilt");
+            client.set(rewritten, "newer");
+            Promote.bySwitchover(cluster.rest(), "s1");
+            slow.command("CLIENT", "UNPAUSE");
+
+            assertThat(restoring.join().code()).as(restoring.join().toString()).isZero();
+            assertThat(keys).map(key -> client.get(key)).containsExactly("saved", "newer", "saved");
+            keys.forEach(client::del);
+        }
+    }
+
+    private static String keyOf(SystemCluster cluster, String shard) {
+        int slot = cluster.rest()
+                .get("/v1/shards/" + shard)
+                .path("slots")
+                .path(0)
+                .path(0)
+                .asInt();
+        return "replaced{" + HashTags.forSlot(slot) + "}";
     }
 
     @Test
