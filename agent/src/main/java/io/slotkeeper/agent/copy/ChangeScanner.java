@@ -16,9 +16,6 @@ import java.util.Set;
  * <p>Takes the stream in chunks of any size; keeps no more of it than the word that it is in.
  */
 final class ChangeScanner implements CommandScanner.Listener {
-    /** A longer word counts as a key only where no value stands: values may be larger than the agent's memory. */
-    private static final int LONGEST_KEY = 64 * 1024;
-
     private static final int LONGEST_NAME = 64;
 
     private static final Set<String> WHOLE_DATA_SET = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
@@ -47,7 +44,6 @@ final class ChangeScanner implements CommandScanner.Listener {
     private long taken;
     private int index;
     private String name = "";
-    private boolean oneKey;
     private boolean selects;
     private boolean mayDeleteAll;
     private byte[] word = {};
@@ -84,24 +80,9 @@ final class ChangeScanner implements CommandScanner.Listener {
     @Override
     public void wordBegins(int place, long length) {
         index = place;
-        kept = index == 0 ? length <= LONGEST_NAME : mayBeKey(length);
+        kept = index == 0 ? length <= LONGEST_NAME : KeyCommands.mayBeKey(name, index, length);
         word = kept ? new byte[(int) length] : word;
         wordLength = 0;
-    }
-
-    private boolean mayBeKey(long length) {
-        return index == 1 || (!oneKey && (length <= LONGEST_KEY || isFurtherKey()));
-    }
-
-    /** Where the servers' own commands write to keys behind their first word. Those of modules are told by {@link SideChanges}. */
-    private boolean isFurtherKey() {
-        return switch (name) {
-            case "DEL", "UNLINK", "SORT", "GEORADIUS", "GEORADIUSBYMEMBER" -> true;
-            case "MSET", "MSETNX" -> index % 2 == 1;
-            case "MSETEX" -> index % 2 == 0;
-            case "BITOP", "COPY", "LMOVE", "RENAME", "RENAMENX", "RPOPLPUSH", "SMOVE", "XGROUP" -> index == 2;
-            default -> false;
-        };
     }
 
     @Override
@@ -131,10 +112,9 @@ final class ChangeScanner implements CommandScanner.Listener {
             return;
         }
         name = text();
-        oneKey = KeyCommands.hasOneKey(name);
         selects = name.equals("SELECT");
         boolean deletesAll = WHOLE_DATA_SET.contains(name);
-        mayDeleteAll = !oneKey && !deletesAll && !HARMLESS.contains(name);
+        mayDeleteAll = !KeyCommands.hasOneKey(name) && !deletesAll && !HARMLESS.contains(name);
         if (deletesAll || (mayDeleteAll && last)) {
             changes.allChanged();
         } else if (name.equals("REPLCONF")) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.importer;
 
+import io.slotkeeper.cli.backup.RestoreFailure;
 import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.core.slot.SlotSet;
@@ -62,6 +63,8 @@ final class Crew implements Closeable {
             follower.run();
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);
+        } catch (OutOfMemoryError e) {
+            failure.compareAndSet(null, RestoreFailure.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -104,23 +107,13 @@ final class Crew implements Closeable {
         followers.forEach(follower -> follower.copyAgain(slots));
     }
 
-    /** A mark for each server, behind everything that it has done until now. */
-    List<Long> ends() throws IOException, InterruptedException {
-        List<Long> ends = new ArrayList<>();
+    /** Asks all servers how far they are now. */
+    Checkpoint checkpoint() throws IOException, InterruptedException {
+        List<Checkpoint> parts = new ArrayList<>();
         for (Follower follower : followers) {
-            ends.add(follower.end());
+            parts.add(follower.checkpoint());
         }
-        return ends;
-    }
-
-    /** Whether everything before such marks is in the cluster. */
-    boolean hasReached(List<Long> ends) {
-        for (int i = 0; i < ends.size(); i++) {
-            if (!followers.get(i).hasReached(ends.get(i))) {
-                return false;
-            }
-        }
-        return true;
+        return Checkpoint.ofAll(parts);
     }
 
     /** Waits until nobody writes to the cluster any more. */

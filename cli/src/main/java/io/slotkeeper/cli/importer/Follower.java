@@ -12,11 +12,8 @@ interface Follower extends Closeable {
     /** Whether all is there that the source held at the beginning. */
     boolean isCopied();
 
-    /** A mark behind everything that the source has done until now. */
-    long end() throws IOException, InterruptedException;
-
-    /** Whether everything before such a mark is in the cluster. */
-    boolean hasReached(long end);
+    /** Asks the source how far it is now. */
+    Checkpoint checkpoint() throws IOException, InterruptedException;
 
     /** Complains unless all writes to its keys happen at the server that is followed. */
     void requireInCharge() throws IOException, InterruptedException;

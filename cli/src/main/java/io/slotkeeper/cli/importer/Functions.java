@@ -24,6 +24,15 @@ final class Functions {
 
     /** As they are now. Servers before Redis 7 have none; where asking is forbidden, that is told. */
     void copy() throws IOException, InterruptedException {
+        copy(false);
+    }
+
+    /** Also those that have not changed: a shard may have lost them. */
+    void copyAgain() throws IOException, InterruptedException {
+        copy(true);
+    }
+
+    private void copy(boolean again) throws IOException, InterruptedException {
         Answer answer = source.ask("FUNCTION", "LIST", "WITHCODE");
         if (answer.isError()) {
             if (answer.code().equals("NOPERM")) {
@@ -37,7 +46,7 @@ final class Functions {
             codes.add(fields.get(fields.size() - 1).bytes());
         }
         Map<String, String> present = LibraryLoader.named(codes);
-        if (!present.equals(copied)) {
+        if (!present.equals(copied) || (again && !present.isEmpty())) {
             LibraryLoader loader = new LibraryLoader(target, listener);
             loader.load(codes, true);
             loader.delete(copied.keySet().stream()

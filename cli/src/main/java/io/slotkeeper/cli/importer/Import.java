@@ -268,10 +268,10 @@ public final class Import {
     }
 
     private boolean isComplete(long begun) throws IOException, InterruptedException {
-        List<Long> ends = crew.ends();
-        while (!crew.hasReached(ends)) {
+        Checkpoint last = crew.checkpoint();
+        for (Checkpoint.State state = last.state(); state != Checkpoint.State.REACHED; state = last.state()) {
             crew.requireAll();
-            if (System.nanoTime() - begun > LONGEST_PAUSE_NANOS) {
+            if (state == Checkpoint.State.STALE || System.nanoTime() - begun > LONGEST_PAUSE_NANOS) {
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

@@ -1,25 +1,23 @@
 package io.slotkeeper.cli.importer;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 
 /** How far the cluster is behind: the age of the oldest moment of the source that it has not reached. Used by one thread. */
 final class Lag {
     private static final double SECOND = 1e9;
 
-    private List<Long> ends = List.of();
+    private Checkpoint awaited = () -> Checkpoint.State.STALE;
     private long since;
     private long last = Long.MAX_VALUE;
 
     /** Asks the source where it is whenever the moment before is reached. */
     void measure(Crew crew) throws IOException, InterruptedException {
-        if (crew.hasReached(ends)) {
-            if (!ends.isEmpty()) {
-                last = System.nanoTime() - since;
-            }
+        Checkpoint.State state = awaited.state();
+        if (state != Checkpoint.State.AHEAD) {
+            last = state == Checkpoint.State.REACHED ? System.nanoTime() - since : Long.MAX_VALUE;
             since = System.nanoTime();
-            ends = crew.ends();
+            awaited = crew.checkpoint();
         }
     }
 

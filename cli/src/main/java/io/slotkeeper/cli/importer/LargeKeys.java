@@ -53,6 +53,11 @@ final class LargeKeys {
         return position <= offsets.getOrDefault(key, UNKNOWN);
     }
 
+    /** Offsets of one stream mean nothing in the next. */
+    void clear() {
+        offsets.clear();
+    }
+
     void forget(SourceKey key) {
         offsets.remove(key);
     }

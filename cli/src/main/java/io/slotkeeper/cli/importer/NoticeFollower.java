@@ -7,6 +7,7 @@ import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +31,11 @@ final class NoticeFollower implements Follower {
     private final SourceReader control;
     private final Copier copier;
     private final Functions functions;
+    private final boolean notifiesAlways;
     private Set<SourceKey> changed = new LinkedHashSet<>();
+    /** Databases that notices have named. */
+    private final Set<Integer> written = new HashSet<>();
+
     private SlotSet again = SlotSet.all();
     private boolean copying;
     private NodeLink notices;
@@ -57,22 +62,28 @@ final class NoticeFollower implements Follower {
         SourceReader reader = new SourceReader(node, access);
         this.copier = new Copier(target, databases, reader, new Intake(target, databases, keys), new LargeKeys());
         this.functions = new Functions(reader, target, listener);
-        if (!options.managed().notifies()) {
-            requireNotices();
-        }
+        this.notifiesAlways = options.managed().notifies();
+        requireNotices();
+        requireNoDeletion();
         subscribe();
     }
 
+    /** A restart undoes the setting, and so may its people: what has changed since then made no notice. */
     private void requireNotices() throws IOException, InterruptedException {
+        if (notifiesAlways) {
+            return;
+        }
         Answer present = control.ask("CONFIG", "GET", EVENTS);
         String events = present.setting();
-        boolean all = events.contains("K") && events.contains("A");
-        if (!all
-                && (present.isError()
-                        || control.ask("CONFIG", "SET", EVENTS, events + "KA").isError())) {
+        if (events.contains("K") && events.contains("A")) {
+            return;
+        }
+        if (present.isError()
+                || control.ask("CONFIG", "SET", EVENTS, events + "KA").isError()) {
             throw new IOException(node.address() + " neither feeds replicas nor lets its settings be changed. Set "
                     + EVENTS + " to KA in the service's parameters, and add --source-notifies");
         }
+        copyAgain(SlotSet.all());
     }
 
     private void subscribe() throws IOException {
@@ -109,13 +120,14 @@ final class NoticeFollower implements Follower {
     }
 
     /** The channel is {@code __keyspace@0__:key}. */
-    private synchronized void noticed(byte[] channel) throws IOException {
+    private synchronized void noticed(byte[] channel) {
         int at = "__keyspace@".length();
         int database = 0;
         while (channel[at] != '_') {
             database = 10 * database + channel[at++] - '0';
         }
-        if (databases.takes(database)) {
+        written.add(database);
+        if (databases.numbers().contains(database)) {
             int begin = at + "__:".length();
             byte[] name = new byte[channel.length - begin];
             System.arraycopy(channel, begin, name, 0, name.length);
@@ -135,12 +147,15 @@ final class NoticeFollower implements Follower {
     }
 
     private void work() throws IOException, InterruptedException {
-        functions.copy();
         while (!closed) {
             long mark;
             Set<SourceKey> keys;
             SlotSet slots;
             synchronized (this) {
+                for (int database : written) {
+                    // Complains of one that nobody has thought of.
+                    databases.takes(database);
+                }
                 mark = heard;
                 keys = changed;
                 changed = new LinkedHashSet<>();
@@ -150,6 +165,7 @@ final class NoticeFollower implements Follower {
             }
             if (!slots.isEmpty()) {
                 copier.copyAll(slots);
+                functions.copyAgain();
                 synchronized (this) {
                     copying = false;
                 }
@@ -184,25 +200,39 @@ final class NoticeFollower implements Follower {
     }
 
     @Override
-    public long end() throws IOException, InterruptedException {
+    public Checkpoint checkpoint() throws IOException, InterruptedException {
         requireNoDeletion();
+        requireNotices();
         synchronized (this) {
             if (notices == null) {
                 subscribe();
                 again = SlotSet.all();
             }
-            asked++;
+            NodeLink link = notices;
+            long mark = ++asked;
+            sendMark();
+            return () -> state(link, mark);
+        }
+    }
+
+    private synchronized Checkpoint.State state(NodeLink link, long mark) {
+        if (!link.equals(notices)) {
+            return Checkpoint.State.STALE;
+        }
+        return applied >= mark && isCopied() ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
+    }
+
+    /** It comes back behind all notices so far. */
+    private void sendMark() {
+        try {
             notices.send(
                     "PING".getBytes(StandardCharsets.US_ASCII),
                     Long.toString(asked).getBytes(StandardCharsets.US_ASCII));
             notices.flush();
-            return asked;
+        } catch (IOException e) {
+            // Whoever reads from it says so.
+            notices.close();
         }
-    }
-
-    @Override
-    public boolean hasReached(long end) {
-        return applied >= end && isCopied();
     }
 
     @Override
@@ -215,9 +245,12 @@ final class NoticeFollower implements Follower {
         again = again.union(slots);
     }
 
+    /** A source that nobody writes to would be silent during a long copy, and its notices would count as broken off. */
     @Override
-    public void tick() {
-        // The marks that are asked for keep the connection alive.
+    public synchronized void tick() {
+        if (notices != null) {
+            sendMark();
+        }
     }
 
     @Override

@@ -29,6 +29,7 @@ final class ReplicationFeed implements Closeable {
     private final boolean countsForNobody;
     private final FullCopy copy;
     private volatile NodeLink link;
+    private volatile String history;
     private volatile boolean online;
     private volatile boolean closed;
     private long received;
@@ -48,6 +49,7 @@ final class ReplicationFeed implements Closeable {
             throw e;
         }
         this.received = copy.offset();
+        this.history = copy.history();
     }
 
     /**
@@ -75,6 +77,15 @@ final class ReplicationFeed implements Closeable {
     /** Where the stream begins. */
     long offset() {
         return copy.offset();
+    }
+
+    /**
+     * Whether this is the stream that the server writes.
+     *
+     * @param replicationId its {@code master_replid}; empty if it does not tell
+     */
+    boolean follows(String replicationId) {
+        return replicationId.isEmpty() || replicationId.equals(history);
     }
 
     private void run() {
@@ -170,7 +181,7 @@ final class ReplicationFeed implements Closeable {
         link.require("REPLCONF", "capa", "eof", "capa", "psync2");
         link.send(
                 "PSYNC".getBytes(StandardCharsets.US_ASCII),
-                copy.history().getBytes(StandardCharsets.US_ASCII),
+                history.getBytes(StandardCharsets.US_ASCII),
                 Long.toString(received + 1).getBytes(StandardCharsets.US_ASCII));
         link.flush();
         String answer = "";
@@ -183,6 +194,10 @@ final class ReplicationFeed implements Closeable {
         }
         if (!answer.startsWith("+CONTINUE")) {
             throw new IOException(node + " does not go on with its replication stream: " + answer);
+        }
+        String renamed = answer.substring("+CONTINUE".length()).strip();
+        if (!renamed.isEmpty()) {
+            history = renamed;
         }
         return true;
     }

@@ -4,6 +4,7 @@ import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.dump.DumpReader;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,6 +96,7 @@ final class StreamFollower implements Follower {
         applied = -1;
         listener.accept("The copy begins again: " + why.getMessage() + ".");
         feed.close();
+        large.clear();
         // Waits for a server that is just starting.
         reader.ask("PING");
         feed = ReplicationFeed.begin(node.address(), access, directory);
@@ -128,6 +130,7 @@ final class StreamFollower implements Follower {
             SlotSet lost = again.getAndSet(SlotSet.empty());
             if (!lost.isEmpty()) {
                 copier.copyAll(lost);
+                functions.copyAgain();
             }
             copying = false;
             List<StreamCommand> commands = stream.read(PATIENCE_MILLIS);
@@ -167,13 +170,18 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public long end() throws IOException, InterruptedException {
-        return control.ask("INFO", "replication").number("master_repl_offset");
-    }
-
-    @Override
-    public boolean hasReached(long end) {
-        return copied && applied >= end && again.get().isEmpty() && !copying;
+    public Checkpoint checkpoint() throws IOException, InterruptedException {
+        Answer replication = control.ask("INFO", "replication");
+        ReplicationFeed asked = feed;
+        boolean followed = asked.follows(replication.info("master_replid"));
+        long end = replication.number("master_repl_offset");
+        return () -> {
+            boolean reached = copied && applied >= end && again.get().isEmpty() && !copying;
+            if (!followed || !asked.equals(feed)) {
+                return Checkpoint.State.STALE;
+            }
+            return reached ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
+        };
     }
 
     @Override

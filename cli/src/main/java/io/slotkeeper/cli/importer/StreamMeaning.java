@@ -19,7 +19,6 @@ import java.util.Set;
  * <p>So no list of commands has to be complete: a word that is taken for a key costs one look at a key that does not exist.
  */
 final class StreamMeaning {
-    private static final int LONGEST_KEY = 64 * 1024;
     private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
@@ -91,9 +90,9 @@ final class StreamMeaning {
         } else if (KeyCommands.hasOneKey(name)) {
             listener.changed(words.get(1), words);
         } else {
-            for (byte[] word : words.subList(1, words.size())) {
-                if (word.length <= LONGEST_KEY) {
-                    listener.touched(word, ACROSS.contains(name));
+            for (int i = 1; i < words.size(); i++) {
+                if (KeyCommands.mayBeKey(name, i, words.get(i).length)) {
+                    listener.touched(words.get(i), ACROSS.contains(name));
                 }
             }
         }

@@ -61,6 +61,14 @@ class BatchTest {
     }
 
     @Test
+    void veryLongKeysAreReadAgainAndVeryLongValuesAreNot() throws IOException {
+        String word = "x".repeat(70_000);
+        add("RENAME a" + word + " b" + word).add("MSETNX c " + word);
+
+        assertThat(batch.reread()).containsExactly(key(0, "a" + word), key(0, "b" + word), key(0, "c"));
+    }
+
+    @Test
     void aKeyThatIsReadAgainGetsNoCommand() throws IOException {
         add("SET a 1").add("INCR a");
         assertThat(forwards()).isEmpty();

@@ -12,16 +12,20 @@ import io.slotkeeper.testkit.check.SlotData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -70,11 +74,12 @@ class ImportIT {
         empty(cluster);
     }
 
-    /** Writes until the server refuses it, in ways that are followed in different ones. */
-    private static Map<String, String> write(HostAndPort server) {
+    /** Writes until the server refuses it, in ways that are followed in different ones. Slowly at first, while JVMs start. */
+    private static Map<String, String> write(HostAndPort server, AtomicBoolean fullSpeed) {
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         try (Jedis redis = new Jedis(server)) {
             for (int i = 0; ; i++) {
+                Await.pass(System.nanoTime(), Duration.ofMillis(fullSpeed.get() ? 0 : 2));
                 redis.set("written" + i, "v" + i);
                 acknowledged.put("written" + i, "v" + i);
                 String counter = "counter" + i % 10;
@@ -94,8 +99,9 @@ class ImportIT {
         start();
         try (SlotData data = SlotData.onServer(source.address())
                 .fill("held", IntStream.range(0, 60).mapToObj(i -> i * 270).toList(), 5, 3)) {
+            AtomicBoolean fullSpeed = new AtomicBoolean();
             CompletableFuture<Map<String, String>> writer =
-                    CompletableFuture.supplyAsync(() -> write(source.address()));
+                    CompletableFuture.supplyAsync(() -> write(source.address(), fullSpeed));
             List<String> words =
                     List.of("import", address, "--coordinator=" + cluster.rest().base());
             Path log = cluster.logs().resolve("import.log");
@@ -112,6 +118,7 @@ class ImportIT {
                     "--coordinator=" + cluster.rest().base());
             try (JavaProcess second = JavaProcess.slotkeeper(log, List.of(), again)) {
                 second.awaitOutput(ALL_HERE, SystemCluster.SOON);
+                fullSpeed.set(true);
                 cluster.server(cluster.primary("s1")).kill9();
                 second.awaitOutput("are copied again", SystemCluster.SOON);
                 second.enter();
@@ -131,6 +138,74 @@ class ImportIT {
             try (RedisProbe probe = new RedisProbe(source.address())) {
                 probe.command("CONFIG", "SET", "min-replicas-to-write", "0");
             }
+        }
+    }
+
+    /** Its stream begins at 0 again, and it has forgotten that it was to notify. */
+    @ParameterizedTest
+    @ValueSource(strings = {"+psync", "-psync"})
+    void aSourceThatRestartsIsFollowedAsBefore(String right, SystemCluster cluster) {
+        start(
+                "appendonly yes",
+                "appendfsync always",
+                "rdbcompression no",
+                "user default on nopass ~* &* +@all " + right);
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            atSource("HSET", "large", "filling", "x".repeat(200_000));
+            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
+
+            // Only a copy that begins after the restart brings this key.
+            importing.freeze();
+            source.restart().awaitAnswering(SystemCluster.SOON);
+            atSource("SET", "unheard", "v");
+            importing.thaw();
+            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("unheard"));
+            atSource("HSET", "large", "late", "v");
+            atSource("SET", "late", "v");
+            importing.enter();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isZero();
+            assertThat(client.get("late")).isEqualTo("v");
+            assertThat(client.hget("large", "late")).isEqualTo("v");
+        }
+    }
+
+    /** How far the import has come in the former stream says nothing of the new one. */
+    @Test
+    void theCutOverWaitsForASourceThatHasRestarted(SystemCluster cluster) {
+        start("appendonly yes", "appendfsync always");
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            atSource("SET", "early", "x".repeat(1000));
+            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("early"));
+
+            importing.freeze();
+            source.restart().awaitAnswering(SystemCluster.SOON);
+            // As by default, the server lets a replica wait before it says that the stream cannot go on.
+            atSource("CONFIG", "SET", "repl-diskless-sync-delay", "2");
+            atSource("SET", "late", "v");
+            importing.enter();
+            importing.thaw();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isZero();
+            assertThat(client.get("late")).isEqualTo("v");
+        }
+    }
+
+    private void atSource(String... command) {
+        try (RedisProbe probe = new RedisProbe(source.address())) {
+            probe.command(command);
         }
     }
 

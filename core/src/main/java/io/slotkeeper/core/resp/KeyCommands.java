@@ -2,8 +2,11 @@ package io.slotkeeper.core.resp;
 
 import java.util.Set;
 
-/** Commands that write to one key, which is their first word after the name; all their other words are none. */
+/** Which words of a replicated command are keys. */
 public final class KeyCommands {
+    /** A longer word counts as a key only where no value stands: values may be larger than the memory of whoever reads. */
+    private static final int LONGEST_GUESS = 64 * 1024;
+
     private static final Set<String> ONE_KEY = Set.of(
             "APPEND",
             "DECR",
@@ -53,8 +56,27 @@ public final class KeyCommands {
 
     private KeyCommands() {}
 
-    /** Whether a command is one of them; its name in capitals. */
+    /** Whether a command writes to one key, which is its first word after the name; that in capitals. */
     public static boolean hasOneKey(String name) {
         return ONE_KEY.contains(name);
+    }
+
+    /**
+     * Whether a word may be a key that its command writes to. In doubt it is.
+     *
+     * @param index 1 for the first word after the name
+     */
+    public static boolean mayBeKey(String name, int index, long length) {
+        return index == 1 || (!hasOneKey(name) && (length <= LONGEST_GUESS || isFurtherKey(name, index)));
+    }
+
+    private static boolean isFurtherKey(String name, int index) {
+        return switch (name) {
+            case "DEL", "UNLINK", "SORT", "GEORADIUS", "GEORADIUSBYMEMBER" -> true;
+            case "MSET", "MSETNX" -> index % 2 == 1;
+            case "MSETEX" -> index % 2 == 0;
+            case "BITOP", "COPY", "LMOVE", "RENAME", "RENAMENX", "RPOPLPUSH", "SMOVE", "XGROUP" -> index == 2;
+            default -> false;
+        };
     }
 }
