@@ -38,7 +38,7 @@ class RestoreKeysIT {
                     SCATTERED.stream(), IntStream.range(0, 600).mapToObj(i -> "{" + SCATTERED.get(3) + "}" + i))
             .toList();
 
-    /** An order gets a step further even if its time is over before that: so the number of orders does not depend on the machine. */
+    /** A restore gets a step further even if its time is over before that: so the number of orders does not depend on the machine. */
     private static final long NO_TIME = 0;
 
     private static final int MOST_ORDERS = 200;
@@ -61,7 +61,11 @@ class RestoreKeysIT {
             assertThat(target.command("SET", KEYS.get(0), "new")).isEqualTo("OK");
 
             repeat(harness, restore(harness, SLOTS, LOST));
-            repeat(harness, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
+            harness.done(0, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
+            assertThat(source.command("DBSIZE"))
+                    .as("after a purge that is late")
+                    .isEqualTo((long) KEYS.size());
+            repeat(harness, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 10_000));
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
             assertThat(source.command("DBSIZE")).isEqualTo(0L);

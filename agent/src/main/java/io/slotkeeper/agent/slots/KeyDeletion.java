@@ -41,22 +41,20 @@ final class KeyDeletion {
     }
 
     /**
-     * Deletes some even if the time is over already. Tells whether it came to the last slot within the time; only another count tells whether no key is left.
+     * Tells whether it came to the last slot within the time. Only another count tells whether no key is left.
+     *
+     * @param untilNanos no step begins later, not even the first: another order may have overtaken this one, and new copies may be there
      */
     static Future<Boolean> run(NodeCommands node, List<Holding> slots, long untilNanos) {
         KeyDeletion deletion = new KeyDeletion(node, slots, untilNanos);
-        deletion.deleteSome();
+        deletion.goOn();
         return deletion.end.future();
-    }
-
-    private void deleteSome() {
-        node.ask(nextLists()).compose(this::unlink).onComplete(deleted -> goOn(), end::fail);
     }
 
     private void goOn() {
         boolean inTime = System.nanoTime() - untilNanos <= 0;
         if (inTime && !left.isEmpty()) {
-            deleteSome();
+            node.ask(nextLists()).compose(this::unlink).onComplete(deleted -> goOn(), end::fail);
         } else {
             end.complete(inTime);
         }
