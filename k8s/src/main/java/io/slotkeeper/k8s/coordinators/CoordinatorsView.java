@@ -54,6 +54,11 @@ public record CoordinatorsView(
      * @param keys that it held when it last answered; 0 when it never has
      */
     public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
+        /** It holds keys that are no shard's, and no copy of a primary's. */
+        public boolean holdsStrayKeys() {
+            return shard.isEmpty() && up && !linkUp && keys > 0;
+        }
+
         /** Serves as primary, or follows in sync. */
         public boolean well() {
             return up && (primary || linkUp);

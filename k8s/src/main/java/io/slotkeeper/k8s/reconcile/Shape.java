@@ -44,7 +44,7 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
         if (!mayShrink()) {
             redisSets.forEach(set -> pods.merge(number(set), set.getSpec().getReplicas(), Math::max));
         }
-        view.ifPresent(known -> inShards(known).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
+        view.ifPresent(known -> needed(known).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
         return pods;
     }
 
@@ -58,12 +58,12 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
                 .isPresent();
     }
 
-    /** Pods that must stay since they are in a shard, and those of lower ordinals with them. */
-    private Map<Integer, Integer> inShards(CoordinatorsView known) {
+    /** Pods that must stay since they are in a shard or hold keys that none has, and those of lower ordinals with them. */
+    private Map<Integer, Integer> needed(CoordinatorsView known) {
         Pattern pod = Pattern.compile(Pattern.quote(names.cluster()) + "-shard-([0-9]{1,4})-([0-9]{1,4})");
         Map<Integer, Integer> needed = new TreeMap<>();
         known.nodes().stream()
-                .filter(node -> node.shard().isPresent())
+                .filter(node -> node.shard().isPresent() || node.holdsStrayKeys())
                 .map(node -> pod.matcher(node.agent()))
                 .filter(Matcher::matches)
                 .forEach(name ->

@@ -20,6 +20,7 @@ import java.util.Optional;
  * 3 a pod that is in no shard joins that of its StatefulSet (add-replica)
  * 4 a shard of a StatefulSet that is too much is removed (remove-shard), the last one first
  * 5 a pod with too high an ordinal leaves its shard (remove-replica), after a switchover when it is the primary
+ * 6 a pod that is too much and still holds keys blocks
  * </pre>
  *
  * StatefulSets and pods are made before they are used, and removed once the coordinators know them no more; that is the work of
@@ -51,6 +52,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .or(() -> joining(sets))
                 .or(() -> shrinking(sets))
                 .or(() -> leaving(sets))
+                .or(() -> staying(sets))
                 .map(this::unlessJustAborted)
                 .orElse(Scale.NONE);
     }
@@ -143,6 +145,21 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                     .orElseGet(() -> Scale.step(new Begin(REMOVE_REPLICA, "", names), names + " leave their shard")));
         }
         return Optional.empty();
+    }
+
+    /** Rule 6. */
+    private Optional<Scale> staying(List<RedisSet> sets) {
+        return sets.stream()
+                .flatMap(set ->
+                        set.pods().stream().filter(pod -> set.number() >= shards || pod.ordinal() >= podsPerShard))
+                .flatMap(pod -> view.node(pod.name()).stream())
+                .filter(Node::holdsStrayKeys)
+                .findFirst()
+                .map(node -> Scale.blocked(
+                        "KeysInNoShard",
+                        node.agent()
+                                + " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
+                                + " them, run FLUSHALL there, or CLUSTER RESET on a replica"));
     }
 
     private Scale handOver(Node primary, List<String> leaving) {

@@ -69,6 +69,18 @@ class ScalingTest extends LooksAtACluster {
         assertThat(redisPods()).hasSize(4);
     }
 
+    /** As after coordinators were restored from a backup that is older than the shard. */
+    @Test
+    void podsWithKeysStayThoughTheMapIsWithoutThem() {
+        formed();
+        coordinators.forget("s3");
+        user("shards: 2");
+        look();
+
+        assertThat(shardSets()).hasSize(3);
+        assertThat(status("ScalingBlocked")).isEqualTo("True KeysInNoShard");
+    }
+
     @Test
     void replicasJoinAndLeave() {
         coordinators = new FakeCoordinators("demo", 1, 2);
