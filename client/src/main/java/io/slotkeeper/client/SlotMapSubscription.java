@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,10 +37,26 @@ public final class SlotMapSubscription implements AutoCloseable {
     private volatile State state = new State(SlotMap.empty());
     private volatile boolean live;
 
-    /** A map, and the promise of the next one. */
-    private record State(SlotMap map, CompletableFuture<SlotMap> next) {
+    /** A map, the promise of the next one, and who waits for that. Not by stages of the promise: it would keep those that have given up. */
+    private record State(SlotMap map, CompletableFuture<SlotMap> next, Set<Consumer<SlotMap>> waiters) {
         State(SlotMap map) {
-            this(map, new CompletableFuture<>());
+            this(map, new CompletableFuture<>(), ConcurrentHashMap.newKeySet());
+        }
+
+        CompletableFuture<SlotMap> awaitNext() {
+            CompletableFuture<SlotMap> waiter = new CompletableFuture<>();
+            Consumer<SlotMap> wake = waiter::complete;
+            waiters.add(wake);
+            CompletableFuture<Boolean> unused = waiter.handle((found, givenUp) -> waiters.remove(wake));
+            if (next.isDone()) {
+                waiter.complete(next.join());
+            }
+            return waiter;
+        }
+
+        void replaceBy(SlotMap newer) {
+            next.complete(newer);
+            waiters.forEach(wake -> wake.accept(newer));
         }
     }
 
@@ -73,13 +90,13 @@ public final class SlotMapSubscription implements AutoCloseable {
     }
 
     /**
-     * The first map that is newer than one that is known.
+     * The first map that is newer than one that is known. Who stops waiting cancels or completes the future, and is forgotten.
      *
      * @return done already if there is one; never fails; completed on the thread that reads the stream, which must not be blocked
      */
     public CompletableFuture<SlotMap> after(SlotMap known) {
         State now = state;
-        return now.map() == known ? now.next().copy() : CompletableFuture.completedFuture(now.map());
+        return now.map() == known ? now.awaitNext() : CompletableFuture.completedFuture(now.map());
     }
 
     /**
@@ -121,7 +138,7 @@ public final class SlotMapSubscription implements AutoCloseable {
             State before = state;
             live = false;
             state = new State(SlotMap.empty());
-            before.next().complete(SlotMap.empty());
+            before.replaceBy(SlotMap.empty());
         });
     }
 
@@ -157,7 +174,7 @@ public final class SlotMapSubscription implements AutoCloseable {
                 }
             }
             // Last: who waits for this map finds that adapters have taken it.
-            before.next().complete(map);
+            before.replaceBy(map);
         }
 
         @Override

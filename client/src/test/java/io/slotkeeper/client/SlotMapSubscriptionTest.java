@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.testkit.FreePorts;
 import io.vertx.core.http.ServerWebSocket;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,23 @@ class SlotMapSubscriptionTest {
                     .contains(7001);
             assertThat(slots.after(first)).isCompletedWithValue(second);
             assertThat(heard).startsWith(1L);
+        }
+    }
+
+    /** Adapters wait anew after every refusal, and the next map may be months away. */
+    @Test
+    void forgetsWhoWaitsNoMore() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            WeakReference<CompletableFuture<SlotMap>> waiting = new WeakReference<>(
+                    slots.after(slots.map()).completeOnTimeout(slots.map(), 1, TimeUnit.MILLISECONDS));
+
+            long deadline = System.nanoTime() + SOON.toNanos();
+            while (!waiting.refersTo(null) && System.nanoTime() - deadline < 0) {
+                System.gc();
+            }
+
+            assertThat(waiting.refersTo(null)).isTrue();
         }
     }
 

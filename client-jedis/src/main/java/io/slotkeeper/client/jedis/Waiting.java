@@ -4,6 +4,7 @@ import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import redis.clients.jedis.exceptions.JedisClusterOperationException;
@@ -34,8 +35,9 @@ final class Waiting {
     void forNext(SlotMap known, String problem, Exception failure) {
         check(problem, failure);
         long left = patience.toNanos() - (System.nanoTime() - begun);
+        Future<SlotMap> next = slots.after(known);
         try {
-            slots.after(known).get(Math.min(pause, left), TimeUnit.NANOSECONDS);
+            next.get(Math.min(pause, left), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             if (pause == LONGEST_PAUSE) {
                 slots.doubt();
@@ -46,6 +48,8 @@ final class Waiting {
             throw new JedisClusterOperationException("interrupted while " + problem, e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a promise of the next map is never broken", e);
+        } finally {
+            next.cancel(false);
         }
     }
 
