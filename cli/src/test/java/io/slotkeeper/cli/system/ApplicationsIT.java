@@ -7,20 +7,27 @@ import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.params.ClientKillParams.SkipMe;
 
@@ -80,6 +87,30 @@ class ApplicationsIT {
                 .mapToLong(client -> jedis.clientKill(
                         new ClientKillParams().id(client.group(1)).skipMe(SkipMe.YES)))
                 .sum();
+    }
+
+    /** Each thread that is refused has a connection of the pool, and needs one to try again. */
+    @Test
+    void threadsThatAreRefusedDoNotWaitForEachOthersConnections(SystemCluster cluster) {
+        int threads = 2 * ConnectionPoolConfig.DEFAULT_MAX_TOTAL;
+        String refusal =
+                "if redis.call('INCR', KEYS[1]) < 50 then return redis.error_reply('TRYAGAIN later') end return 1";
+        ExecutorService application = Executors.newFixedThreadPool(threads);
+        try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
+                RedisClusterClient redis = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .builder()
+                        .build()) {
+            List<Future<Object>> answers = IntStream.range(0, threads)
+                    .mapToObj(i -> application.submit(() -> redis.eval(refusal, 1, "refusals")))
+                    .toList();
+
+            answers.forEach(answer -> assertThat(answer)
+                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .isEqualTo(1L));
+            redis.del("refusals");
+        } finally {
+            application.shutdownNow();
+        }
     }
 
     @Test

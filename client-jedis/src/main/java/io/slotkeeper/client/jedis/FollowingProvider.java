@@ -97,6 +97,13 @@ final class FollowingProvider extends ClusterConnectionProvider {
         return node != null ? poolOf(node).getResource() : super.getConnection(node);
     }
 
+    /** Whether the next thread would have to wait for a connection to this node. */
+    boolean isExhausted(HostAndPort node) {
+        return poolInUse(node)
+                .filter(pool -> pool.getMaxTotal() >= 0 && pool.getNumActive() >= pool.getMaxTotal())
+                .isPresent();
+    }
+
     // ---- One slot ----
 
     @Override

@@ -15,7 +15,6 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.StaticCommandFlagsRegistry;
 import redis.clients.jedis.exceptions.JedisAskDataException;
-import redis.clients.jedis.exceptions.JedisClusterOperationException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -66,7 +65,27 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         try {
             return run(connection, command);
         } catch (JedisException e) {
+            if (!isFinal(e)) {
+                makeRoom(connection);
+            }
             return repeat(hashSlots.iterator().next(), command, known, e);
+        }
+    }
+
+    private static boolean isFinal(JedisException failure) {
+        return !(failure instanceof JedisConnectionException
+                || failure instanceof JedisRedirectionException
+                || isPassing(failure));
+    }
+
+    /**
+     * Jedis keeps a command's first connection until the command ends. Were all of a pool kept by threads that need a second one, none would
+     * ever go on. It is destroyed and not returned, since Jedis closes it once more.
+     */
+    private void makeRoom(Connection first) {
+        if (nodes.isExhausted(first.getHostAndPort())) {
+            first.setBroken();
+            first.close();
         }
     }
 
@@ -104,7 +123,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
 
     /** Returns when the command may be sent again; else throws what the application is to know. */
     private void prepare(CommandObject<?> command, SlotMap known, JedisException failure, Waiting waiting) {
-        if (failure instanceof JedisClusterOperationException) {
+        if (isFinal(failure)) {
             throw failure;
         } else if (failure instanceof JedisConnectionException) {
             if (!mayRunTwice(command.getArguments())) {
@@ -114,10 +133,8 @@ final class PersistentExecutor extends ClusterCommandExecutor {
                         failure);
             }
             waiting.check("connections break again and again", failure);
-        } else if (failure instanceof JedisRedirectionException || isPassing(failure)) {
-            waiting.forNext(known, "the nodes refuse (" + failure.getMessage() + ")", failure);
         } else {
-            throw failure;
+            waiting.forNext(known, "the nodes refuse (" + failure.getMessage() + ")", failure);
         }
     }
 
@@ -152,13 +169,20 @@ final class PersistentExecutor extends ClusterCommandExecutor {
                 nodes.slots().map().targetOf(redirection.getTargetNode().toString()));
         try {
             Connection connection = nodes.getConnection(target);
-            if (redirection instanceof JedisAskDataException) {
-                connection.executeCommand(Protocol.Command.ASKING);
-            }
-            return connection;
+            return redirection instanceof JedisAskDataException ? asking(connection) : connection;
         } catch (JedisConnectionException e) {
             // The node that redirected has not heard yet that its target is gone.
             return nodes.connect(slot, waiting);
+        }
+    }
+
+    private static Connection asking(Connection connection) {
+        try {
+            connection.executeCommand(Protocol.Command.ASKING);
+            return connection;
+        } catch (JedisException e) {
+            connection.close();
+            throw e;
         }
     }
 }
