@@ -21,6 +21,6 @@ interface Follower extends Closeable {
     /** Has all keys of these slots copied again, since the cluster may have lost some. */
     void copyAgain(SlotSet slots);
 
-    /** About once a second. */
+    /** About once a second, and more often during the cut-over. */
     void tick() throws IOException, InterruptedException;
 }

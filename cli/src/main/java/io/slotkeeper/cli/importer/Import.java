@@ -274,6 +274,8 @@ public final class Import {
             if (state == Checkpoint.State.STALE || System.nanoTime() - begun > LONGEST_PAUSE_NANOS) {
                 return false;
             }
+            // A server that has just sent its dump may wait for a sign of life.
+            crew.tick();
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
         return true;

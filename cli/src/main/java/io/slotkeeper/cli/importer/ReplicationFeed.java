@@ -32,6 +32,7 @@ final class ReplicationFeed implements Closeable {
     private volatile String history;
     private volatile boolean online;
     private volatile boolean closed;
+    private volatile boolean flowing;
     private long received;
 
     private ReplicationFeed(ShardNode node, NodeAccess access, Path directory) throws IOException {
@@ -126,9 +127,12 @@ final class ReplicationFeed implements Closeable {
         link.flush();
     }
 
-    /** Gives a sign of life, at best once a second: else the server drops the connection now and then. Not where that would count as a replica. */
+    /**
+     * Gives a sign of life, at best once a second: else the server drops the connection now and then. Where that would count as a replica, only
+     * until the stream begins: a server whose fork had not ended at the first one waits for another.
+     */
     void stayConnected() {
-        if (online && countsForNobody) {
+        if (online && (countsForNobody || !flowing)) {
             try {
                 acknowledge(link);
             } catch (IOException e) {
@@ -153,6 +157,7 @@ final class ReplicationFeed implements Closeable {
             }
             into.write(chunk, 0, count);
             received += count;
+            flowing = true;
         }
     }
 
