@@ -3,6 +3,7 @@ package io.slotkeeper.cli.importer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.KeySlot;
@@ -25,6 +26,7 @@ public final class ImportMark {
     static final byte[] KEY = NAME.getBytes(StandardCharsets.US_ASCII);
     private static final long BEAT_MILLIS = 3_000;
     private static final long POLL_MILLIS = 200;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final RestoreTarget target;
     private final String source;
@@ -75,20 +77,40 @@ public final class ImportMark {
     }
 
     /** Names the servers that are about to refuse writes. */
-    void fences(Map<String, String> before) throws IOException {
+    void fences(Map<String, String> before) throws IOException, InterruptedException {
         fence = before;
         write();
     }
 
     /** Writes it; about once a second, as a sign of life. */
-    void write() throws IOException {
+    void write() throws IOException, InterruptedException {
         beat++;
         Map<String, Object> mark = new LinkedHashMap<>();
         mark.put("source", source);
         mark.put("process", ProcessHandle.current().pid());
         mark.put("beat", beat);
         mark.put("fence", fence);
-        ask("SET", NAME, Json.write(mark));
+        set(Json.write(mark));
+    }
+
+    /** A primary that is fenced or replaced just now is no reason to end hours of work. */
+    private void set(String value) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        while (true) {
+            try {
+                ask("SET", NAME, value);
+                return;
+            } catch (IOException e) {
+                boolean forGood =
+                        e instanceof RefusedByNodeException refused && (refused.isForGood() || refused.isFull());
+                if (forGood || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                // The node, or its successor, may take it by then.
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                target.refresh();
+            }
+        }
     }
 
     /** All is there. */

@@ -28,6 +28,11 @@ public final class RefusedByNodeException extends IOException {
         return command.equals(name);
     }
 
+    /** Whether the node has reached its {@code maxmemory}. */
+    public boolean isFull() {
+        return code.equals("OOM");
+    }
+
     /** Whether nothing but other rights or another login helps. */
     public boolean isForGood() {
         return code.equals("NOPERM") || code.equals("NOAUTH") || code.equals("WRONGPASS");

@@ -3,6 +3,9 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -149,7 +152,10 @@ class BackupIT {
     @Test
     void whatWasReplacedIsReplacedAgainAfterAnElection(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
-        try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()));
+        try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
+                RedisClusterClient client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .builder()
+                        .build();
                 RedisProbe slow = cluster.probe(cluster.primary("s3"))) {
             String lost = keyOf(cluster, "s1");
             String rewritten = keyOf(cluster, "s2");
