@@ -72,6 +72,9 @@ final class Batch implements StreamMeaning.Listener {
     @Override
     public void allTouched() {
         allTouched = true;
+        // Copying all is not enough: it may miss a key that comes back meanwhile, whose commands would go to the former
+        // value.
+        large.clear();
     }
 
     @Override

@@ -53,7 +53,7 @@ final class LargeKeys {
         return position <= offsets.getOrDefault(key, UNKNOWN);
     }
 
-    /** Offsets of one stream mean nothing in the next. */
+    /** No copy counts any more: all keys were deleted, or the offsets are those of another stream. */
     void clear() {
         offsets.clear();
     }

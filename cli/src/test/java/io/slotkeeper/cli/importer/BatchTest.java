@@ -69,6 +69,16 @@ class BatchTest {
     }
 
     @Test
+    void aLargeKeyIsReadAgainAfterAllWereDeleted() throws IOException {
+        large.seen(key(0, "a"), LARGE);
+        large.copiedAt(key(0, "a"), 0);
+        add("FLUSHALL").add("HSET a f v");
+
+        assertThat(forwards()).isEmpty();
+        assertThat(batch.reread()).containsExactly(key(0, "a"));
+    }
+
+    @Test
     void aKeyThatIsReadAgainGetsNoCommand() throws IOException {
         add("SET a 1").add("INCR a");
         assertThat(forwards()).isEmpty();
