@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.FreeMemory;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -9,6 +10,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
@@ -50,6 +52,7 @@ public final class OpenSlotsHandler {
         List<Request> requests = new ArrayList<>(SlotCommands.count(order.slots()));
         requests.add(AtomicSlotsHandler.COMMAND);
         requests.add(INFO_MEMORY);
+        requests.add(NodeRequests.INFO_REPLICATION);
         return node.ask(requests).map(replies -> {
             int slots = order.slots().size();
             List<NodeReply> counts = replies.subList(0, slots);
@@ -62,6 +65,9 @@ public final class OpenSlotsHandler {
             figures.put(SlotOrder.CountKeys.ATOMIC, atomic);
             FreeMemory.parse(replies.get(slots + 1).text())
                     .ifPresent(free -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, free.bytes()));
+            InfoReply replication = InfoReply.parse(replies.get(slots + 2).text());
+            HistoryFork.of(replication.text("master_replid"), replication.resumed())
+                    .ifPresent(fork -> figures.putAll(fork.toMap()));
             return said.result() == Result.DONE ? Outcome.doneAt(keys).with(figures) : said;
         });
     }

@@ -41,8 +41,8 @@ final class CutoverRun extends WindowRun {
 
     /** Epochs of both shards when the target was last known to have all keys. */
     private List<Long> wholeEpochs = List.of();
-    /** Where the target's history was when the copy was complete. */
-    private Optional<HistoryPoint> copied = Optional.empty();
+
+    private final CopyMark copied;
 
     private long sinceNanos;
     /** The source has given the slots away, and the target does not know it. */
@@ -60,6 +60,7 @@ final class CutoverRun extends WindowRun {
 
     CutoverRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
         super(port, budget, pace, operation, window);
+        this.copied = new CopyMark(port, window.move().slots(), targetShard());
         // The source's writes may be waiting: no other window may have them go on before the slots are given away.
         insistOnWay();
     }
@@ -67,7 +68,18 @@ final class CutoverRun extends WindowRun {
     /** This leader has seen the copy completed: at these epochs of both shards, and with the target's history there. */
     void copied(List<Long> epochs, Optional<HistoryPoint> history) {
         wholeEpochs = epochs;
-        copied = history;
+        history.ifPresent(copied::set);
+    }
+
+    private Shard targetShard() {
+        return port.state().map().shard(window().move().to()).orElseThrow();
+    }
+
+    /** Also while an order is under way: the target may change its primary twice in that time. */
+    @Override
+    WindowRun follow(MoveWindow now) {
+        copied.follow(targetShard());
+        return super.follow(now);
     }
 
     @Override
@@ -121,7 +133,7 @@ final class CutoverRun extends WindowRun {
                 if (!port.isChanging(from.id()) && owns(to)) {
                     if (wholeEpochs.equals(epochs(from, to))) {
                         purge(from, window().move().slots(), target, SETTLED);
-                    } else {
+                    } else if (!copied.isAsking()) {
                         restore(from, to);
                     }
                 }
@@ -223,7 +235,7 @@ final class CutoverRun extends WindowRun {
     private void restore(Shard from, Shard to) {
         List<Long> epochs = epochs(from, to);
         Order order = new SlotOrder.RestoreKeys(
-                window().move().slots(), Endpoint.of(to.primary()), Budget.SLICE_MILLIS, copied);
+                window().move().slots(), Endpoint.of(to.primary()), Budget.SLICE_MILLIS, copied.place());
         order(from.primary(), from.id(), order, ORDER_MILLIS, result -> {
             if (result.done() && MoveFigures.of(result.figures()).left() == 0) {
                 wholeEpochs = epochs;

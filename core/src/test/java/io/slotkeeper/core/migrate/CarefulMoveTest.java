@@ -14,6 +14,8 @@ import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.protocol.HistoryFork;
+import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.OperationChanged;
@@ -132,27 +134,12 @@ class CarefulMoveTest {
     void aNewPrimaryOfTheTargetGetsWhatItLacks() {
         SlotSet given = goUntilSwitched();
         Shard target = port.state.map().shard("s2").orElseThrow();
-        Node heir = target.replicas().get(0);
-        long epoch = port.state.nextElectionEpoch(target);
         port.down.add(target.primary().id());
-        port.apply(new PrimaryElected(
-                new Election(
-                        "s2",
-                        epoch,
-                        ElectionKind.FAILOVER,
-                        heir.id(),
-                        target.primary().id(),
-                        "PRIMARY_CRASHED",
-                        0,
-                        AT),
-                target.epoch(),
-                "Because."));
-        port.failOver("s2", heir, target.primary().id());
+        Node heir = replaceTheTargetsPrimary();
         given.stream().forEach(slot -> {
             port.node(heir.id()).keys.remove(slot);
             port.node(heir.id()).copies.remove(slot);
         });
-        port.apply(new PrimaryActivated("s2", epoch, Map.of(), AT));
         go(600);
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
@@ -184,6 +171,51 @@ class CarefulMoveTest {
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
         assertThat(given.stream().mapToObj(node.keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
+    }
+
+    /** The second one does not remember the history in which the copy ended. */
+    @Test
+    void theEndOfACopyIsFoundAfterTwoElections() {
+        goUntilSwitched();
+        port.unproven.add("s2");
+        go(50);
+        HistoryPoint place = FakePort.COPIED;
+        for (int i = 0; i < 2; i++) {
+            port.fork = Optional.of(new HistoryFork(place, place.history() + 1));
+            place = new HistoryPoint(place.history() + 1, place.offset());
+            replaceTheTargetsPrimary();
+            go(50);
+        }
+        port.unproven.clear();
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.trace)
+                .filteredOn(line -> line.contains("RestoreKeys"))
+                .first()
+                .asString()
+                .contains(place.toString());
+    }
+
+    private Node replaceTheTargetsPrimary() {
+        Shard target = port.state.map().shard("s2").orElseThrow();
+        Node heir = target.replicas().get(0);
+        long epoch = port.state.nextElectionEpoch(target);
+        port.apply(new PrimaryElected(
+                new Election(
+                        "s2",
+                        epoch,
+                        ElectionKind.FAILOVER,
+                        heir.id(),
+                        target.primary().id(),
+                        "PRIMARY_CRASHED",
+                        0,
+                        AT),
+                target.epoch(),
+                "Because."));
+        port.failOver("s2", heir, target.primary().id());
+        port.apply(new PrimaryActivated("s2", epoch, Map.of(), AT));
+        return heir;
     }
 
     private SlotSet goUntilSwitched() {

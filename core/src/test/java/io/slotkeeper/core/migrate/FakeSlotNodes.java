@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MoveFigures;
@@ -49,6 +50,9 @@ class FakeSlotNodes {
     boolean begunByHand;
     /** Where the history of every target is when it has all keys. */
     static final HistoryPoint COPIED = new HistoryPoint(7, 4711);
+
+    /** What every node says of its history. */
+    Optional<HistoryFork> fork = Optional.empty();
 
     final Map<NodeId, FakeSlots> nodes = new HashMap<>();
 
@@ -119,6 +123,7 @@ class FakeSlotNodes {
             Map<String, Long> figures = new TreeMap<>();
             figures.put(SlotOrder.CountKeys.KEYS, begunByHand ? 1 : keys);
             figures.put(SlotOrder.CountKeys.ATOMIC, atomic ? 1L : 0L);
+            fork.ifPresent(last -> figures.putAll(last.toMap()));
             memoryLeft.ifPresent(bytes -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, bytes));
             return new Result(true, "", figures);
         }

@@ -29,6 +29,17 @@ class HistoryPointTest {
     }
 
     @Test
+    void aForkCarriesOnWhatLiesBeforeIt() {
+        HistoryFork fork = HistoryFork.of(MINE, new Resumed(FORMER, 1001)).orElseThrow();
+
+        assertThat(fork.carry(POINT)).contains(HistoryPoint.of(MINE, 1000));
+        assertThat(fork.carry(HistoryPoint.of(FORMER, 1001))).isEmpty();
+        assertThat(fork.carry(HistoryPoint.NOWHERE)).isEmpty();
+        assertThat(HistoryFork.of(fork.toMap())).contains(fork);
+        assertThat(HistoryFork.of(MINE, Resumed.UNKNOWN)).isEmpty();
+    }
+
+    @Test
     void repliesAndOrdersCarryIt() {
         assertThat(HistoryPoint.of(POINT.toMap())).contains(POINT);
         assertThat(HistoryPoint.of(Map.of("moved", 5L))).isEmpty();
