@@ -47,6 +47,34 @@ class PromoteIT {
         }
     }
 
+    /** It loses its slots in two steps, so it deletes its keys and does not follow by itself. Its offset says nothing of that. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aFormerPrimaryThatHasDeletedItsKeysCopiesAllAgain(RedisBinary binary) {
+        try (AgentHarness harness = AgentHarness.of(binary, 2);
+                RedisProbe former = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe heir = new RedisProbe(harness.redis.addresses().get(1))) {
+            harness.formPair();
+            Awaitility.await().ignoreExceptions().until(() -> former.command("SET", "key", "v")
+                    .equals("OK"));
+            harness.done(0, new Order.Fence());
+            Awaitility.await().until(() -> heir.dbSize() == 1);
+            heir.command("MULTI");
+            heir.command("CLUSTER", "DELSLOTS", "0");
+            heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
+            heir.command("CLUSTER", "ADDSLOTS", "0");
+            heir.command("EXEC");
+            harness.awaitView(0, view -> view.slots().isEmpty());
+            harness.order(0, new Order.PauseWrites(10_000));
+
+            harness.done(0, new Order.Follow(harness.id(1)));
+            heir.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+
+            harness.awaitView(0, view -> view.synced() && view.linkUp());
+            assertThat(former.dbSize()).isEqualTo(1);
+        }
+    }
+
     /** It was told to follow a primary that died before it had told of its slots. */
     @ParameterizedTest
     @MethodSource("binaries")

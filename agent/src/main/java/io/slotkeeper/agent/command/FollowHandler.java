@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
@@ -19,6 +20,10 @@ import java.util.Optional;
 
 /** Makes the node a replica of a primary that it knows. */
 final class FollowHandler implements OrderHandler<Order.Follow> {
+    /** For more replicas than there are, and for a millisecond. */
+    private static final List<Request> LEAVE_HISTORY =
+            List.of(NodeRequests.of("CLIENT", "UNPAUSE"), NodeRequests.of("WAIT", "1000", "1"));
+
     private final NodeWatch node;
     private final StrayReplica stray;
 
@@ -46,6 +51,41 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
                     .map(tried -> verified(
                             primary, "it replicates and calls itself a primary, a fault of its server; restart it"));
         }
+        // Only of one that was just seen without slots and keys.
+        boolean leads = node.state()
+                .view()
+                .filter(view -> view.role() == NodeRole.PRIMARY)
+                .isPresent();
+        return (leads ? leaveHistory() : Future.succeededFuture(""))
+                .compose(refusal ->
+                        refusal.isEmpty() ? replicate(primary) : Future.succeededFuture(verified(primary, refusal)));
+    }
+
+    /**
+     * A primary that hears by gossip that it has lost slots deletes their keys, and before Redis 7.2 its stream says nothing of that. Its successor
+     * would let it go on from its offset: in sync, and without keys. Some bytes that the successor never had make it copy all. {@code WAIT}
+     * adds them also behind a fence, but not while writes are paused; a node without slots needs no pause.
+     *
+     * @return why it could not be done; empty when it is done, or needless
+     */
+    private Future<String> leaveHistory() {
+        return replication().compose(before -> {
+            if (!before.isPrimary() || before.number("repl_backlog_active", 0) == 0) {
+                return Future.succeededFuture("");
+            }
+            return node.run(LEAVE_HISTORY).compose(replies -> replication()
+                    .map(after -> after.offset() > before.offset()
+                            ? ""
+                            : "it has no keys, and cannot be made to copy all: "
+                                    + Outcome.ofReplies(replies).text()));
+        });
+    }
+
+    private Future<InfoReply> replication() {
+        return node.run(NodeRequests.INFO_REPLICATION).map(reply -> InfoReply.parse(reply.text()));
+    }
+
+    private Future<Outcome> replicate(NodeId primary) {
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
         requests.addAll(announcements(primary));
         return node.runAndRead(requests)

@@ -42,6 +42,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     private static final long LONGEST_HEARSAY_NANOS = 1_000_000_000L;
     /** Without the slots of its primary a node cannot be promoted anyway, and then another one is chosen. */
     private static final long LONGEST_UNAWARE_NANOS = 200_000_000L;
+    /** Nodes shake hands ten times a second. */
+    private static final long LONGEST_PARTIAL_NANOS = 500_000_000L;
 
     private static final long HEARSAY_POLL_MILLIS = 2;
     private static final Request TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
@@ -285,12 +287,19 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                     Optional<Takeover> slots = takeover(order);
                     SlotSet unheard = slotsOf(slots, Takeover::foreign);
                     long waited = System.nanoTime() - start;
-                    boolean over = unheard.isEmpty()
-                            ? waited > LONGEST_UNAWARE_NANOS || !isUnaware(slots)
-                            : waited > LONGEST_HEARSAY_NANOS;
+                    boolean over =
+                            unheard.isEmpty() ? waited >= patienceNanos(order, slots) : waited > LONGEST_HEARSAY_NANOS;
                     return Future.succeededFuture(over ? Optional.of(unheard) : Optional.empty());
                 },
                 () -> node.refresh().compose(read -> vertx.timer(HEARSAY_POLL_MILLIS)));
+    }
+
+    /** Only a switchover waits to hear of the last slots: its old primary is there to tell, and would have to copy all again. */
+    private static long patienceNanos(Order.Promote order, Optional<Takeover> takeover) {
+        if (order.minOffset() > 0 && takeover.filter(Takeover::isPartial).isPresent()) {
+            return LONGEST_PARTIAL_NANOS;
+        }
+        return isUnaware(takeover) ? LONGEST_UNAWARE_NANOS : 0;
     }
 
     private static boolean isUnaware(Optional<Takeover> takeover) {

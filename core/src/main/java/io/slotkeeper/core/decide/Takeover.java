@@ -52,6 +52,14 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
         return !order.slots().isEmpty() && !brought().intersects(order.slots()) && added().isEmpty();
     }
 
+    /**
+     * Whether the takeover would announce only some of the shard's slots, as just after others have come. A primary that hears this keeps the
+     * rest, so it does not follow its successor, and deletes the keys of all that it has lost.
+     */
+    public boolean isPartial() {
+        return brought().intersects(order.slots()) && !brought().containsAll(order.slots());
+    }
+
     private SlotSet brought() {
         return ofPrimary.orElse(SlotSet.empty());
     }

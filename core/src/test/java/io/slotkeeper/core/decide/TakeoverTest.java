@@ -49,6 +49,14 @@ class TakeoverTest {
         assertThat(takeover.isInVain()).isEqualTo(inVain);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0-99,false", "0-49,true", "-,false"})
+    void aTakeoverIsPartialWhileSomeSlotsAreUnheardOf(String primary, boolean partial) {
+        Takeover takeover = new Takeover(ORDER, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
+
+        assertThat(takeover.isPartial()).isEqualTo(partial);
+    }
+
     private static SlotSet slots(String text) {
         return text.equals("-") ? SlotSet.empty() : SlotSet.parse(text);
     }
