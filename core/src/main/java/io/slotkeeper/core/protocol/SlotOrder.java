@@ -27,7 +27,7 @@ public sealed interface SlotOrder extends Order {
 
     /**
      * Count the keys of slots, whoever owns them. The reply's offset, and its figure {@link #KEYS}, is their number. {@link #ATOMIC} says
-     * whether the server offers {@link MigrateSlots}. Changes nothing.
+     * whether the server offers {@link MigrateSlots}, a {@link HistoryFork} where its data comes from. Changes nothing.
      *
      * @param slots at least one
      */
