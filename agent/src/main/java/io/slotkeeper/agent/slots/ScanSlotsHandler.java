@@ -50,6 +50,9 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     /** Nobody can ask for the next keys of a slot: so many names are one answer of some megabytes. */
     private static final int MOST_KEYS_PER_SLOT = 20_000;
 
+    private static final int MOST_NAME_BYTES = 8 << 20;
+    private static final int SAMPLE = 32;
+
     private final NodeCommands node;
     private boolean scripts = true;
 
@@ -107,7 +110,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
             } else if (!small.isEmpty()) {
                 weighSlots();
             } else if (!others.isEmpty()) {
-                list(others.remove());
+                sample(others.remove());
             } else {
                 end.complete(Outcome.DONE.with(new ScanFigures(keys, bytes, SlotSet.of(big), biggest).toMap()));
             }
@@ -144,8 +147,20 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
             });
         }
 
-        private void list(Counted slot) {
-            ask(List.of(SlotCommands.keys(slot.slot(), MOST_KEYS_PER_SLOT)), replies -> {
+        /** A few first, since the agent has no room for many long names. */
+        private void sample(Counted slot) {
+            node.run(SlotCommands.keys(slot.slot(), SAMPLE))
+                    .onSuccess(reply -> {
+                        int longest = SlotCommands.names(reply).stream()
+                                .mapToInt(Buffer::length)
+                                .reduce(1, Math::max);
+                        list(slot, Math.min(MOST_KEYS_PER_SLOT, 1 + MOST_NAME_BYTES / longest));
+                    })
+                    .onFailure(end::tryFail);
+        }
+
+        private void list(Counted slot, int most) {
+            ask(List.of(SlotCommands.keys(slot.slot(), most)), replies -> {
                 List<Buffer> names = SlotCommands.names(replies.get(0));
                 for (int from = 0; from < names.size(); from += CHUNK) {
                     listed.add(new Part(slot.slot(), names.subList(from, Math.min(names.size(), from + CHUNK))));
