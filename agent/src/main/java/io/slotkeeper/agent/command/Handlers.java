@@ -118,7 +118,7 @@ final class Handlers {
                 .recover(Outcome::givenUp));
         on(OrderType.SETTLE_SLOTS, SlotOrder.SettleSlots.class, (order, permit) -> atomic.settle(order, permit)
                 .recover(Outcome::givenUp));
-        on(OrderType.PURGE_SLOTS, SlotOrder.PurgeSlots.class, new PurgeSlotsHandler(vertx, side, lanes));
+        on(OrderType.PURGE_SLOTS, SlotOrder.PurgeSlots.class, new PurgeSlotsHandler(vertx, options, side, lanes));
         on(OrderType.RESTORE_KEYS, SlotOrder.RestoreKeys.class, new RestoreKeysHandler(vertx, options, side, finished));
         on(OrderType.SCAN_SLOTS, SlotOrder.ScanSlots.class, new ScanSlotsHandler(side));
         OpenSlotsHandler openSlots = new OpenSlotsHandler(node, marks);

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -26,16 +27,32 @@ final class KeyDeletion {
     private static final Command UNLINK = Command.create("UNLINK");
     private static final Request ASKING = NodeRequests.of("ASKING");
 
-    private final NodeCommands node;
+    private final NodeCommands holder;
+    private final Eraser eraser;
     private final Deque<Holding> left;
     private final long untilNanos;
     private final Promise<Boolean> end = Promise.promise();
 
     /** A slot and how many keys it holds. */
-    record Holding(int slot, long keys) {}
+    record Holding(int slot, long keys) {
+        /** Those that hold any, by the answers to {@link SlotCommands#count}. */
+        static List<Holding> of(SlotSet slots, List<NodeReply> counts) {
+            int[] all = slots.stream().toArray();
+            return IntStream.range(0, all.length)
+                    .mapToObj(i -> new Holding(all[i], counts.get(i).number()))
+                    .filter(slot -> slot.keys() > 0)
+                    .toList();
+        }
+    }
 
-    private KeyDeletion(NodeCommands node, List<Holding> slots, long untilNanos) {
-        this.node = node;
+    /** Deletes keys that are listed slot by slot. */
+    interface Eraser {
+        Future<?> erase(List<List<Buffer>> slots);
+    }
+
+    private KeyDeletion(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
+        this.holder = holder;
+        this.eraser = eraser;
         this.left = new ArrayDeque<>(slots);
         this.untilNanos = untilNanos;
     }
@@ -46,7 +63,12 @@ final class KeyDeletion {
      * @param untilNanos no step begins later, not even the first: another order may have overtaken this one, and new copies may be there
      */
     static Future<Boolean> run(NodeCommands node, List<Holding> slots, long untilNanos) {
-        KeyDeletion deletion = new KeyDeletion(node, slots, untilNanos);
+        return run(node, names -> unlink(node, names), slots, untilNanos);
+    }
+
+    /** The same where the node that lists the keys cannot delete them itself. */
+    static Future<Boolean> run(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
+        KeyDeletion deletion = new KeyDeletion(holder, eraser, slots, untilNanos);
         deletion.goOn();
         return deletion.end.future();
     }
@@ -54,7 +76,7 @@ final class KeyDeletion {
     private void goOn() {
         boolean inTime = System.nanoTime() - untilNanos <= 0;
         if (inTime && !left.isEmpty()) {
-            node.ask(nextLists()).compose(this::unlink).onComplete(deleted -> goOn(), end::fail);
+            holder.ask(nextLists()).compose(this::erase).onComplete(deleted -> goOn(), end::fail);
         } else {
             end.complete(inTime);
         }
@@ -74,18 +96,19 @@ final class KeyDeletion {
         return lists;
     }
 
-    /**
-     * Deletes the keys of each slot at once. A node that imports a slot refuses that when it misses one of them, and it takes a key for
-     * missing that has expired and is still there: then they are deleted one by one.
-     */
-    private Future<?> unlink(List<NodeReply> lists) {
+    private Future<?> erase(List<NodeReply> lists) {
         List<List<Buffer>> slots = lists.stream()
                 .map(SlotCommands::names)
                 .filter(names -> !names.isEmpty())
                 .toList();
-        if (slots.isEmpty()) {
-            return Future.succeededFuture();
-        }
+        return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
+    }
+
+    /**
+     * Deletes the keys of each slot at once. A node that imports a slot refuses that when it misses one of them, and it takes a key for
+     * missing that has expired and is still there: then they are deleted one by one.
+     */
+    private static Future<?> unlink(NodeCommands node, List<List<Buffer>> slots) {
         return node.ask(slots.stream().flatMap(KeyDeletion::unlinking).toList()).compose(replies -> {
             List<Request> singly = IntStream.range(0, slots.size())
                     .filter(i -> replies.get(2 * i + 1).isError())
@@ -97,7 +120,7 @@ final class KeyDeletion {
         });
     }
 
-    private static Stream<Request> unlinking(List<Buffer> names) {
+    static Stream<Request> unlinking(List<Buffer> names) {
         Request unlink = Request.cmd(UNLINK);
         names.forEach(unlink::arg);
         return Stream.of(ASKING, unlink);

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCopy;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
@@ -16,22 +17,23 @@ import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Request;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Deletes copies ({@link KeyDeletion}). A node that does not own a slot lets
+ * Deletes copies ({@link KeyDeletion}, {@link ReplicaCopies}). A node that does not own a slot lets
  * its keys be deleted only while it imports it; Redis 8.4 lets them be seen only then. Connections that still bring copies are closed first.
  */
 public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlots> {
@@ -53,10 +55,12 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     private final Vertx vertx;
     private final NodeCommands node;
     private final SlotLanes lanes;
-    /** Clients that waited for keys of these slots have been redirected. */
-    private final Set<SlotSet> redirected = new HashSet<>();
+    private final ReplicaCopies replicas;
+    /** By purge that is under way: the slots of which the node had keys at first. Clients that waited for those have been redirected. */
+    private final Map<SlotSet, SlotSet> held = new HashMap<>();
 
-    public PurgeSlotsHandler(Vertx vertx, NodeCommands node, SlotLanes lanes) {
+    public PurgeSlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, SlotLanes lanes) {
+        this.replicas = new ReplicaCopies(vertx, options, node);
         this.vertx = vertx;
         this.node = node;
         this.lanes = lanes;
@@ -67,11 +71,11 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         long until = System.nanoTime() + order.maxMillis() * 1_000_000;
         return node.run(NodeRequests.of("CLIENT", "LIST", "TYPE", "normal"))
                 .compose(clients -> endCopies(clients.text(), order.slots()))
-                .compose(ended -> look(order, until));
+                .compose(ended -> look(order, permit, until));
     }
 
     /** Nothing may be left, whatever was counted before. Where keys are hidden, a count says nothing unless the slots could be marked. */
-    private Future<Outcome> look(SlotOrder.PurgeSlots order, long until) {
+    private Future<Outcome> look(SlotOrder.PurgeSlots order, Permit permit, long until) {
         return node.run(AtomicSlotsHandler.COMMAND)
                 .compose(known -> AtomicSlotsHandler.takesSlots(known)
                         ? node.run(marks(order))
@@ -80,7 +84,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                                 shown.stream().filter(reply -> !reply.error().contains(OWN_SLOT)))
                         .map(Future::succeededFuture)
                         .orElseGet(() -> node.ask(SlotCommands.count(order.slots()))
-                                .compose(counts -> purge(order, holding(order.slots(), counts), until))));
+                                .compose(counts -> purge(order, permit, Holding.of(order.slots(), counts), until))));
     }
 
     private static Optional<Outcome> refusal(Stream<NodeReply> marked) {
@@ -106,29 +110,49 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         return kills.isEmpty() ? Future.succeededFuture() : node.run(kills);
     }
 
-    private static List<Holding> holding(SlotSet slots, List<NodeReply> counts) {
-        int[] all = slots.stream().toArray();
-        return IntStream.range(0, all.length)
-                .mapToObj(i -> new Holding(all[i], counts.get(i).number()))
-                .filter(slot -> slot.keys() > 0)
-                .toList();
-    }
-
-    private Future<Outcome> purge(SlotOrder.PurgeSlots order, List<Holding> holding, long until) {
+    private Future<Outcome> purge(SlotOrder.PurgeSlots order, Permit permit, List<Holding> holding, long until) {
         if (holding.isEmpty()) {
-            return close(order);
+            return purgeReplicas(order, permit);
         }
-        if (redirected.add(order.slots())) {
+        if (!held.containsKey(order.slots())) {
+            held.put(
+                    order.slots(),
+                    SlotSet.of(holding.stream()
+                            .map(slot -> SlotRange.of(slot.slot()))
+                            .toList()));
             return node.run(CLIENTS)
                     .compose(clients -> InfoReply.parse(clients.text()).number("blocked_clients", 0) > 0
                             ? vertx.timer(REDIRECTED_MILLIS).<Void>mapEmpty()
                             : Future.<Void>succeededFuture())
-                    .compose(waited -> purge(order, holding, until));
+                    .compose(waited -> purge(order, permit, holding, until));
         }
+        return onceMarked(order, holding, () -> KeyDeletion.run(node, holding, until)
+                .compose(inTime -> inTime ? look(order, permit, until) : unfinished()));
+    }
+
+    /** Gossip deletes all keys of a slot or none, so only those slots are in question of which the node had none. */
+    private Future<Outcome> purgeReplicas(SlotOrder.PurgeSlots order, Permit permit) {
+        SlotSet untouched = order.slots().minus(held.getOrDefault(order.slots(), SlotSet.empty()));
+        return replicas.find(untouched)
+                .compose(found -> found.isEmpty()
+                        ? close(order)
+                        : permit.demanded().compose(permitted -> purgeReplica(order, found.get())))
+                .recover(Outcome::givenUp);
+    }
+
+    /** Its time counts from the replicas' answers on, since one of them may take all of it every time. */
+    private Future<Outcome> purgeReplica(SlotOrder.PurgeSlots order, ReplicaCopies.Found found) {
+        long until = System.nanoTime() + order.maxMillis() * 1_000_000;
+        return onceMarked(order, found.slots(), () -> replicas.delete(found, until)
+                .compose(possible -> possible ? unfinished() : close(order)));
+    }
+
+    private Future<Outcome> onceMarked(
+            SlotOrder.PurgeSlots order, List<Holding> holding, Supplier<Future<Outcome>> delete) {
         List<Integer> slots = holding.stream().map(Holding::slot).toList();
-        return open(order, slots).compose(marked -> refusal(marked.stream())
-                .map(Future::succeededFuture)
-                .orElseGet(() -> delete(order, holding, until)));
+        return open(order, slots)
+                .compose(marked ->
+                        refusal(marked.stream()).map(Future::succeededFuture).orElseGet(delete));
     }
 
     /**
@@ -162,17 +186,13 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         });
     }
 
-    private Future<Outcome> delete(SlotOrder.PurgeSlots order, List<Holding> slots, long until) {
-        return KeyDeletion.run(node, slots, until).compose(inTime -> inTime ? look(order, until) : unfinished());
-    }
-
     private static Future<Outcome> unfinished() {
         return Future.succeededFuture(Outcome.DONE.with(new MoveFigures(0, 0, 1, 0).toMap()));
     }
 
     /** A replica that is promoted must not hold them either. */
     private Future<Outcome> close(SlotOrder.PurgeSlots order) {
-        redirected.remove(order.slots());
+        held.remove(order.slots());
         return node.run(NodeRequests.of("CLUSTER", "NODES"))
                 .map(reply -> OpenSlotGroup.all(
                                 ClusterNodesReply.parse(reply.text()).myself().openSlots())
@@ -187,7 +207,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .compose(replication -> InfoReply.parse(replication.text()).onlineReplicas() > 0
                         ? node.run(NodeRequests.of("WAIT", "1", CONFIRM_MILLIS)).map(NodeReply::number)
                         : Future.succeededFuture(1L))
-                .compose(replicas -> replicas > 0
+                .compose(confirmed -> confirmed > 0
                         ? Future.succeededFuture(Outcome.DONE.with(new MoveFigures(0, 0, 0, 0).toMap()))
                         : unfinished());
     }

@@ -1,0 +1,69 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A source that hears of a new owner by gossip deletes its keys, and before Redis 7.2 those of its replica stay. */
+class ReplicaCopiesIT {
+    private static final SlotSet SLOTS = SlotSet.parse("100-102");
+    private static final String STAYS = "{" + HashTags.forSlot(103) + "}";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    static Stream<RedisBinary> binaries() {
+        return AgentIT.binaries();
+    }
+
+    /** A node that is full cannot delete them, and must not hold the move up for that. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void theyAreDeletedAsSoonAsThatIsPossible(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(binary);
+                RedisProbe source = new RedisProbe(harness.redis.server(0).address());
+                RedisProbe replica = new RedisProbe(harness.redis.server(2).address())) {
+            source.command("SET", STAYS, "kept");
+            SLOTS.stream()
+                    .forEach(slot -> source.command(
+                            "EVAL",
+                            "for i = 1, 300 do redis.call('SET', KEYS[1] .. i, i) end",
+                            "1",
+                            "{" + HashTags.forSlot(slot) + "}"));
+            Awaitility.await().atMost(PATIENCE).until(() -> replica.dbSize() == 901);
+            Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+                harness.done(1, new Order.BumpEpoch(harness.view(0).configEpoch()));
+                harness.done(1, new SlotOrder.TakeSlots(SLOTS));
+                assertThat(source.dbSize()).isOne();
+            });
+
+            String fullCopies = source.info("sync_full");
+            source.command("CONFIG", "SET", "maxmemory", "1");
+            purge(harness);
+            source.command("CONFIG", "SET", "maxmemory", "0");
+            purge(harness);
+
+            assertThat(replica.command("KEYS", "*")).isEqualTo(List.of(STAYS));
+            assertThat(source.dbSize()).isOne();
+            assertThat(source.info("sync_full")).isEqualTo(fullCopies);
+            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+        }
+    }
+
+    private static void purge(AgentHarness harness) {
+        SlotOrder purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250);
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        MoveFigures.of(harness.done(0, purge).figures()).left())
+                .isZero());
+    }
+}
