@@ -18,6 +18,7 @@ import io.slotkeeper.core.record.EraBegun;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -41,8 +41,7 @@ public final class LoopContext extends ClusterModel {
     private List<Effect> effects = new ArrayList<>();
     private long nextNumber = 1;
 
-    /** Whether writes of a shard wait, or soon will, because slots change their owner. */
-    private Predicate<String> handingOver = shard -> false;
+    private Optional<MovesUnderWay> moves = Optional.empty();
     /** Records of a higher level are not proposed: some coordinator may not be able to read them. */
     private int readableLevel;
 
@@ -72,11 +71,16 @@ public final class LoopContext extends ClusterModel {
 
     /** Whether writes of a shard wait, or soon will, because slots change their owner. */
     public boolean isHandingOver(String shard) {
-        return handingOver.test(shard);
+        return moves.isPresent() && moves.get().isHandingOver(shard);
     }
 
-    public void handsOver(Predicate<String> shards) {
-        handingOver = shards;
+    /** As {@link MovesUnderWay#unmarkedSlots}. */
+    public SlotSet unmarkedSlots() {
+        return moves.isPresent() ? moves.get().unmarkedSlots() : SlotSet.empty();
+    }
+
+    public void follow(MovesUnderWay ofThisLeader) {
+        moves = Optional.of(ofThisLeader);
     }
 
     /** The event loop was late. What is not heard means nothing until there was time to hear it. */

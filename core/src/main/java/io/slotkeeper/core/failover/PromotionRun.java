@@ -184,7 +184,8 @@ abstract class PromotionRun {
     private List<SlotMark> marks() {
         SlotSet claimed = stillClaimed();
         return OpenSlots.marksOf(context.state(), shard.id(), candidate.id()).stream()
-                .filter(mark -> !mark.slots().intersects(claimed))
+                .filter(mark ->
+                        !mark.slots().intersects(claimed) && !mark.slots().intersects(context.unmarkedSlots()))
                 .toList();
     }
 

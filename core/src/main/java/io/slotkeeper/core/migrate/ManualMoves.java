@@ -1,10 +1,12 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Slots that somebody has begun to move by hand, by the marks of their source. */
 final class ManualMoves {
@@ -18,6 +20,16 @@ final class ManualMoves {
     /** Those that the source gives to the target key by key. */
     static SlotSet towardsTarget(MigrationPort port, SlotMove move) {
         return open(port, move, move.to()::equals);
+    }
+
+    /** Neither primary had a mark on any slot of a move when it was last heard, and the source owned them. */
+    static boolean areRuledOut(MigrationPort port, SlotMove move) {
+        SlotMap map = port.state().map();
+        Node source = map.shard(move.from()).orElseThrow().primary();
+        Node target = map.shard(move.to()).orElseThrow().primary();
+        return port.owned(source).containsAll(move.slots())
+                && Stream.of(source, target).noneMatch(node -> OpenSlotGroup.all(port.openSlots(node))
+                        .intersects(move.slots()));
     }
 
     private static SlotSet open(MigrationPort port, SlotMove move, Predicate<String> peersShard) {

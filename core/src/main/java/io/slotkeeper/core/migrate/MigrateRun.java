@@ -112,6 +112,14 @@ final class MigrateRun extends WindowRun {
     }
 
     @Override
+    boolean isUnmarked() {
+        return window().state() == MoveWindow.State.OPEN
+                && !inherited
+                && !targetNeeded
+                && ManualMoves.areRuledOut(port, window().move());
+    }
+
+    @Override
     void restart() {
         super.restart();
         budget.leave(window().number());

@@ -43,7 +43,7 @@ public final class Migrations implements MigrationPort {
         this.leases = leases;
         this.awaited = new NodesAwaited(context);
         this.migrator = new Migrator(this, context.options().migration());
-        context.handsOver(migrator::isHandingOver);
+        context.follow(migrator);
     }
 
     public void attend() {

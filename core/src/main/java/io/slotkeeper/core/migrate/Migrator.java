@@ -1,5 +1,6 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.context.MovesUnderWay;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>Not thread-safe: belongs to one control loop.
  */
-public final class Migrator {
+public final class Migrator implements MovesUnderWay {
     private final MigrationPort port;
     private final MigrationOptions options;
     private final Lifecycle lifecycle;
@@ -248,7 +249,16 @@ public final class Migrator {
         return big ? operation.settings().bigKeyBytes() : 0;
     }
 
-    /** Whether writes of a shard wait, or soon will, because slots change their owner: nothing else may pause or resume them. */
+    @Override
+    public SlotSet unmarkedSlots() {
+        SlotSet slots = SlotSet.empty();
+        for (WindowRun run : runs.values()) {
+            slots = run.isUnmarked() ? slots.union(run.window().move().slots()) : slots;
+        }
+        return slots;
+    }
+
+    @Override
     public boolean isHandingOver(String shard) {
         return runs.values().stream()
                 .filter(WindowRun::isHandingOver)

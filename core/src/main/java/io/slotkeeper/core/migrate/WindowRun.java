@@ -75,6 +75,11 @@ abstract class WindowRun {
     /** The window can be taken back by a record at this moment, since no client has been sent to the target. */
     abstract boolean isUntouched();
 
+    /** The journal allows for keys that have moved one by one, but nobody has begun that. */
+    boolean isUnmarked() {
+        return false;
+    }
+
     /** Writes of both shards wait for a change of owner, or soon will. */
     boolean isHandingOver() {
         return false;

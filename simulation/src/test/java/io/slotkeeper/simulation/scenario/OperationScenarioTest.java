@@ -13,11 +13,13 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.request.CustodyWish;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
@@ -73,6 +75,44 @@ class OperationScenarioTest {
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s2").equals(former) && cluster.allActive(), 2000))
                 .isTrue();
         assertThat(cluster.primaryOf("s2").node().role).isEqualTo(NodeRole.PRIMARY);
+    }
+
+    /** With a mark it would send clients to the target, and the keys would have to follow one by one. Another leader cannot know that none has. */
+    @ParameterizedTest
+    @CsvSource({"false, false, 0", "true, false, 1", "false, true, 1"})
+    void theSuccessorOfASourceGetsMarksOnlyIfKeysMayHaveLeft(boolean byHand, boolean anotherLeader, int marks) {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent source = cluster.primaryOf("s1");
+        if (byHand) {
+            cluster.openSlot(7, source, cluster.primaryOf("s2"), 1);
+        } else {
+            accepted(cluster, request(OperationKind.MOVE, "s2"));
+        }
+        assertThat(cluster.runUntil(
+                        () -> cluster.log()
+                                .state()
+                                .operations()
+                                .windows()
+                                .findAny()
+                                .isPresent(),
+                        120_000))
+                .isTrue();
+
+        if (anotherLeader) {
+            cluster.changeLeader();
+        }
+        cluster.crash(source);
+
+        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 5000))
+                .isTrue();
+        assertThat(cluster.log().state().operations().windows().map(MoveWindow::state))
+                .containsExactly(MoveWindow.State.OPEN);
+        assertThat(((Order.Promote) cluster.sent(Order.Promote.class)
+                                .get(0)
+                                .command()
+                                .order())
+                        .marks())
+                .hasSize(marks);
     }
 
     @Test
