@@ -220,6 +220,7 @@ class MovingKeysIT {
         }
     }
 
+    /** For good: not even a start of the source from an older dump brings back what was deleted since. */
     @Test
     void redis62NodesWithAPasswordGiveAndTakeKeys() {
         SystemOptions options = SystemOptions.of("move62", 2, 0)
@@ -228,15 +229,28 @@ class MovingKeysIT {
                 .withPassword("correct-horse");
         try (SystemCluster cluster = SystemCluster.start(options)) {
             String to = other(cluster);
-            try (RedisProbe source = primary(cluster, owner(cluster));
+            String from = owner(cluster);
+            try (RedisProbe source = primary(cluster, from);
                     RedisProbe target = primary(cluster, to)) {
                 for (int i = 0; i < 100; i++) {
                     source.command("RPUSH", key("list" + i), "a", "b");
                 }
+                source.command("SAVE");
                 await(cluster, move(cluster, SLOT + "-" + (SLOT + 5), to, ""), "done");
                 for (int i = 0; i < 100; i++) {
                     assertThat(target.command("LLEN", key("list" + i))).isEqualTo(2L);
                 }
+                target.command("DEL", key("list0"));
+            }
+            cluster.awaitCalm();
+
+            cluster.server(cluster.primary(from)).restart();
+
+            cluster.awaitHistory(0, from, "DECISION_NOTED", "OUTDATED_COPIES_DELETED");
+            try (RedisProbe source = primary(cluster, from);
+                    RedisProbe target = primary(cluster, to)) {
+                assertThat(source.dbSize()).isZero();
+                assertThat(target.dbSize()).isEqualTo(99);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FormerPrimary;
@@ -42,6 +43,7 @@ public final class LoopContext extends ClusterModel {
     private long nextNumber = 1;
 
     private Optional<MovesUnderWay> moves = Optional.empty();
+    private List<SlotMove> outdatedCopies = List.of();
     /** Records of a higher level are not proposed: some coordinator may not be able to read them. */
     private int readableLevel;
 
@@ -77,6 +79,20 @@ public final class LoopContext extends ClusterModel {
     /** As {@link MovesUnderWay#unmarkedSlots}. */
     public SlotSet unmarkedSlots() {
         return moves.isPresent() ? moves.get().unmarkedSlots() : SlotSet.empty();
+    }
+
+    /** Slots of which a shard holds keys that are about to be deleted: nobody may take them for moved ones, or bring others to them. */
+    public SlotSet outdatedCopiesAt(String shard) {
+        SlotSet slots = SlotSet.empty();
+        for (SlotMove move : outdatedCopies) {
+            slots = move.from().equals(shard) ? slots.union(move.slots()) : slots;
+        }
+        return slots;
+    }
+
+    /** Each move goes from the shard that holds such keys to the owner of their slots. */
+    public void outdatedCopies(List<SlotMove> moves) {
+        outdatedCopies = List.copyOf(moves);
     }
 
     public void follow(MovesUnderWay ofThisLeader) {

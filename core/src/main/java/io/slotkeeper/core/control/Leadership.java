@@ -44,6 +44,7 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.ForeignChanges;
 import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.repair.OrphanSlots;
+import io.slotkeeper.core.repair.OutdatedCopies;
 import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.ReplicaMarks;
 import io.slotkeeper.core.repair.StaleSlotViews;
@@ -78,6 +79,7 @@ final class Leadership {
     private final Reconciler reconciler;
     private final WatchedRepairs watchedRepairs;
     private final LostShards lostShards;
+    private final OutdatedCopies outdatedCopies;
     private final OrphanSlots orphanSlots;
     private final ReplicaMarks replicaMarks;
     private final ForeignChanges foreignChanges;
@@ -113,6 +115,7 @@ final class Leadership {
         reconciler = new Reconciler(context, leases);
         watchedRepairs = new WatchedRepairs(context);
         lostShards = new LostShards(context, leases);
+        outdatedCopies = new OutdatedCopies(context, leases);
         orphanSlots = new OrphanSlots(context);
         replicaMarks = new ReplicaMarks(context);
         foreignChanges = new ForeignChanges(context);
@@ -179,6 +182,8 @@ final class Leadership {
         if (context.inCharge()) {
             // Somebody asked for their removal.
             retiredNodes.tick();
+            // It only watches during a pause.
+            outdatedCopies.tick();
         }
         if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();

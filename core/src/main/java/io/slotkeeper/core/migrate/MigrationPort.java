@@ -44,6 +44,9 @@ public interface MigrationPort {
     /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
     boolean isUnproven(Shard shard);
 
+    /** Whether the target of a move holds keys of its slots from an earlier time, which are being deleted. */
+    boolean holdsOutdatedCopies(SlotMove move);
+
     /** The slots that a node says it owns, by its newest report. */
     SlotSet owned(Node node);
 

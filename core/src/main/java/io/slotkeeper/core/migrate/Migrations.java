@@ -146,6 +146,11 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
+    public boolean holdsOutdatedCopies(SlotMove move) {
+        return context.outdatedCopiesAt(move.to()).intersects(move.slots());
+    }
+
+    @Override
     public boolean isUnproven(Shard shard) {
         return context.sight(shard.primary())
                 .view()

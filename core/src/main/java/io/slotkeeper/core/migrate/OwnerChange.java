@@ -6,12 +6,16 @@ import io.slotkeeper.core.map.SlotMove;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether gossip could undo a move, or the nodes its marks. */
+/** Whether gossip could undo a move, the nodes its marks, or a repair its copies. */
 final class OwnerChange {
     private OwnerChange() {}
 
     /** Why the slots must not change their owner yet, one clause; empty when they may. */
     static Optional<String> obstacle(MigrationPort port, SlotMove move, Shard from, Shard to) {
+        if (port.holdsOutdatedCopies(move)) {
+            return Optional.of(
+                    "shard " + to.id() + " deletes outdated keys of the slots first, which it does not during a pause");
+        }
         return Stream.of(from.primary(), to.primary())
                 .filter(port::isBanned)
                 .findFirst()

@@ -130,6 +130,9 @@ public final class OrphanSlots {
         Set<Node> others = new HashSet<>();
         for (Shard shard : context.state().map().shards()) {
             Optional<OpenSlotGroup> mark = mark(context.sight(shard.primary()), orphan.slot);
+            if (context.outdatedCopiesAt(shard.id()).contains(orphan.slot)) {
+                return Optional.empty();
+            }
             if (mark.isPresent()) {
                 others.add(shard.primary());
                 context.state()

@@ -1,0 +1,203 @@
+package io.slotkeeper.core.repair;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.Effect.Note.Level;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Deletes the keys of slots that a primary has given away, and has read from its disk again: from a dump that is older than the move. Redis marks
+ * such slots as imported, so they look like a move by hand, and to finish that would bring back what clients have deleted at the owner.
+ *
+ * <p>They may also be all that is left, when the owner has restarted too. So they are deleted only if all of this holds; the rest is up to
+ * {@link OrphanSlots}:
+ *
+ * <pre>
+ * an operation has moved the slots away from the shard, and the owner was not seen to restart since
+ * the primary's last process had no mark on them, and this one has had it from the start
+ * the owner has no mark, and is the same process as before that start
+ * </pre>
+ */
+public final class OutdatedCopies {
+    private static final int SLOTS_AT_ONCE = 512;
+    private static final long SLICE_MILLIS = 250;
+    private static final long ORDER_MILLIS = 3000;
+
+    private final LoopContext context;
+    private final Leases leases;
+    /** By shard. */
+    private final Map<String, Primary> primaries = new HashMap<>();
+    /** Each from the shard that holds copies to the one that owns the slots. */
+    private final List<SlotMove> outdated = new ArrayList<>();
+
+    private boolean ordering;
+    private long dueNanos;
+
+    /**
+     * One process, as the primary of a shard at one epoch.
+     *
+     * @param firstOperation what earlier operations have brought the shard may have lost by a restart
+     */
+    private record Primary(NodeView view, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
+
+    public OutdatedCopies(LoopContext context, Leases leases) {
+        this.context = context;
+        this.leases = leases;
+    }
+
+    public void tick() {
+        for (Shard shard : context.state().map().shards()) {
+            NodeSight primary = context.sight(shard.primary());
+            if (primary.isUpAs(NodeRole.PRIMARY)) {
+                observe(shard, primary.view().orElseThrow());
+            }
+        }
+        if (!ordering) {
+            keep(move -> shard(move.from()).isEmpty() ? SlotSet.empty() : servedBy(move.to()));
+            outdated.stream().filter(this::isDue).findFirst().ifPresent(this::purge);
+        }
+    }
+
+    private void observe(Shard shard, NodeView view) {
+        long now = context.now().nanos();
+        Primary before = primaries.computeIfAbsent(shard.id(), first -> new Primary(view, shard.epoch(), now, now, 0));
+        boolean sameProcess = before.view.runId().equals(view.runId());
+        boolean restarted = !sameProcess && before.view.id().equals(view.id());
+        boolean unchanged = sameProcess && before.epoch == shard.epoch();
+        long firstOperation = restarted ? context.state().operations().nextId() : before.firstOperation;
+        primaries.put(
+                shard.id(), new Primary(view, shard.epoch(), unchanged ? before.sinceNanos : now, now, firstOperation));
+        if (!unchanged) {
+            keep(move -> move.to().equals(shard.id()) ? SlotSet.empty() : move.slots());
+        }
+        if (restarted) {
+            find(
+                    shard,
+                    before,
+                    view.looseEnds().open().minus(before.view.looseEnds().open()));
+        }
+    }
+
+    private void find(Shard holder, Primary before, SlotSet marked) {
+        SlotSet unexplained = marked.minus(before.view.slots()).minus(context.movingSlots());
+        if (unexplained.isEmpty()) {
+            return;
+        }
+        for (Shard owner : context.state().map().shards()) {
+            Primary primary = primaries.get(owner.id());
+            if (primary != null && primary.sinceNanos - before.seenNanos <= 0) {
+                SlotSet slots = unexplained
+                        .intersect(servedBy(owner.id()))
+                        .intersect(givenAway(holder, primary.firstOperation));
+                if (!slots.isEmpty()) {
+                    outdated.add(new SlotMove(slots, holder.id(), owner.id()));
+                }
+            }
+        }
+        // An owner that has ended in the same moment is missed by then.
+        dueNanos = context.now().nanosAfter(OrphanSlots.PATIENCE_MILLIS);
+        context.outdatedCopies(outdated);
+    }
+
+    private SlotSet givenAway(Shard holder, long firstOperation) {
+        return context.state().operations().all().stream()
+                .filter(operation -> operation.id() >= firstOperation)
+                .flatMap(operation -> operation.plan().moves().stream())
+                .filter(move -> move.from().equals(holder.id()))
+                .map(SlotMove::slots)
+                .reduce(SlotSet.empty(), SlotSet::union);
+    }
+
+    /** Slots of a shard for which its primary sends nobody away. */
+    private SlotSet servedBy(String owner) {
+        NodeView view = primaries.get(owner).view;
+        return shard(owner)
+                .map(shard -> shard.slots()
+                        .intersect(view.slots())
+                        .minus(view.looseEnds().open()))
+                .orElse(SlotSet.empty());
+    }
+
+    /** Narrows each entry to some of its slots. */
+    private void keep(Function<SlotMove, SlotSet> which) {
+        List<SlotMove> before = List.copyOf(outdated);
+        outdated.clear();
+        for (SlotMove move : before) {
+            SlotSet slots = move.slots().intersect(which.apply(move));
+            if (!slots.isEmpty()) {
+                outdated.add(new SlotMove(slots, move.from(), move.to()));
+            }
+        }
+        if (!ordering) {
+            context.outdatedCopies(outdated);
+        }
+    }
+
+    private boolean isDue(SlotMove move) {
+        return context.now().nanos() - dueNanos >= 0 && isAtWork(move.from()) && isAtWork(move.to());
+    }
+
+    private boolean isAtWork(String id) {
+        Shard shard = shard(id).orElseThrow();
+        NodeSight primary = context.sight(shard.primary());
+        return shard.state() == ShardState.ACTIVE
+                && primary.isUpAs(NodeRole.PRIMARY)
+                && !primary.view().orElseThrow().isUnproven()
+                && leases.mayOrder(shard.primary())
+                && !context.state().maintenance().isPaused(id);
+    }
+
+    private void purge(SlotMove move) {
+        Shard holder = shard(move.from()).orElseThrow();
+        SlotSet some = SlotSet.ofSlots(move.slots().stream().limit(SLOTS_AT_ONCE));
+        Order order = new SlotOrder.PurgeSlots(
+                some, shard(move.to()).orElseThrow().primary().id(), SLICE_MILLIS);
+        long notAfter = context.onAgentClock(holder.primary(), context.now().nanosAfter(ORDER_MILLIS));
+        ordering = true;
+        context.send(
+                holder.primary(),
+                holder.id(),
+                context.state().nextElectionEpoch(holder),
+                order,
+                notAfter,
+                ORDER_MILLIS,
+                outcome -> {
+                    ordering = false;
+                    if (!outcome.done()) {
+                        dueNanos = context.now().nanosAfter(ORDER_MILLIS);
+                    } else if (MoveFigures.of(outcome.figures()).left() == 0) {
+                        purged(holder, new SlotMove(some, move.from(), move.to()));
+                    }
+                });
+    }
+
+    private void purged(Shard holder, SlotMove done) {
+        keep(move -> move.from().equals(done.from()) ? move.slots().minus(done.slots()) : move.slots());
+        context.note(
+                Level.INFO,
+                holder.id(),
+                "OUTDATED_COPIES_DELETED",
+                holder.primary().label() + " has read keys from its disk that have moved to shard " + done.to()
+                        + " since; those of " + done.slots().size() + " slots, from slot "
+                        + done.slots().first() + " on, are deleted.");
+    }
+
+    private Optional<Shard> shard(String id) {
+        return context.state().map().shard(id);
+    }
+}

@@ -1,0 +1,122 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Slots have moved from s1 to s2, and then s1 starts from a dump that still has their keys. */
+class OutdatedCopiesScenarioTest {
+    private static final int MOVED = 7;
+
+    private final StagedCluster cluster = StagedCluster.formed(2, 0);
+    private final FakeAgent source = cluster.primaryOf("s1");
+    private final FakeAgent owner = cluster.primaryOf("s2");
+    private int purgesOfTheMove;
+
+    /** Why the keys could be the only ones, or the newer ones. */
+    enum Doubt {
+        OWNER_RESTARTED_BEFORE,
+        OWNER_RESTARTED_MEANWHILE,
+        OWNER_RETURNS_LATER,
+        OWNER_SENDS_CLIENTS_THERE,
+        MARKED_BEFORE,
+        NEVER_MOVED
+    }
+
+    @BeforeEach
+    void move() {
+        assertThat(awaitEnd(cluster, accepted(cluster, request(OperationKind.MOVE, "s2"))))
+                .isEqualTo(OperationState.DONE);
+        cluster.run(1000);
+        purgesOfTheMove = cluster.sent(SlotOrder.PurgeSlots.class).size();
+    }
+
+    @Test
+    void theyAreDeletedAndNothingMoves() {
+        cluster.crash(source);
+        startWithKeysOf(MOVED);
+        cluster.run(15_000);
+
+        assertThat(purges()).singleElement().satisfies(this::isOfTheOutdatedKeys);
+        assertThat(cluster.log().state().operations().all()).hasSize(1);
+    }
+
+    @Test
+    void slotsComeBackOnlyAfterThat() {
+        cluster.crash(source);
+        startWithKeysOf(MOVED);
+        cluster.run(500);
+
+        Operation back = accepted(cluster, request(OperationKind.MOVE, "s1"));
+
+        assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.DONE);
+        assertThat(purges()).first().satisfies(this::isOfTheOutdatedKeys);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void inDoubtTheyAreKept(Doubt doubt) {
+        switch (doubt) {
+            case OWNER_RESTARTED_BEFORE -> cluster.restartUnseen(owner, false);
+            case OWNER_RESTARTED_MEANWHILE, OWNER_RETURNS_LATER -> cluster.crash(owner);
+            case OWNER_SENDS_CLIENTS_THERE -> mark(owner, Direction.MIGRATING, source, MOVED);
+            case MARKED_BEFORE -> mark(source, Direction.IMPORTING, owner, MOVED);
+            case NEVER_MOVED -> {}
+        }
+        cluster.run(1000);
+        cluster.crash(source);
+        if (doubt == Doubt.OWNER_RESTARTED_MEANWHILE) {
+            cluster.start(owner, false);
+        }
+        startWithKeysOf(doubt == Doubt.NEVER_MOVED ? 16_000 : MOVED);
+        if (doubt == Doubt.OWNER_RETURNS_LATER) {
+            cluster.run(10_000);
+            cluster.start(owner, false);
+        }
+
+        assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 20_000))
+                .as("they are brought to their owner")
+                .isTrue();
+        assertThat(purges()).isEmpty();
+    }
+
+    private void startWithKeysOf(int slot) {
+        mark(source, Direction.IMPORTING, owner, slot);
+        source.node().strandedKeys = 3;
+        cluster.start(source, false);
+    }
+
+    private static void mark(FakeAgent agent, Direction way, FakeAgent peer, int slot) {
+        agent.node().openSlots = List.of(new OpenSlotGroup(way, peer.node().id(), SlotSet.of(SlotRange.of(slot))));
+    }
+
+    private List<Effect.Send> purges() {
+        return cluster.sent(SlotOrder.PurgeSlots.class).stream()
+                .skip(purgesOfTheMove)
+                .toList();
+    }
+
+    private void isOfTheOutdatedKeys(Effect.Send purge) {
+        assertThat(purge.agent()).isEqualTo(source.name());
+        assertThat(((SlotOrder.PurgeSlots) purge.command().order()).slots().stream())
+                .containsExactly(MOVED);
+    }
+}
