@@ -3,43 +3,64 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.RedisServerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.RedisClusterClient;
-import redis.clients.jedis.commands.JedisCommands;
-import redis.clients.jedis.exceptions.JedisClusterOperationException;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Slots move round and round while shards are switched over, and a client gives every command to a single server too: both must answer alike.
- * Unlike a comparison at the end it also finds keys that come back, and those that are missing for a moment.
+ * Slots move round and round while shards are switched over and processes fail, one at a time. Clients give every command to a single server too,
+ * and both must answer alike. Unlike a comparison at the end that also finds keys that come back, and those that are missing for a moment.
  */
 class MirroredMoveIT {
     private static final String TIME = "slotkeeper.mirror.time";
+    private static final String FAULTS = "slotkeeper.mirror.faults";
+    private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"s%d\"}";
     /** More than one window. */
     private static final int SLOTS = 1500;
 
     private static final int SHARDS = 3;
+    private static final int CLIENTS = 3;
+    /** Beyond a lease, and beyond the pause of writes at a handover. */
+    private static final int LONGEST_FAULT_MILLIS = 4500;
+
+    private enum Fault {
+        NONE,
+        AGENT_STOPPED,
+        AGENT_KILLED,
+        LEADER_STOPPED,
+        LEADER_KILLED,
+        NODE_STOPPED,
+        NODE_KILLED,
+        HOST_STOPPED,
+        HOST_KILLED
+    }
 
     private final Random random = new Random();
+    private final AtomicInteger moves = new AtomicInteger();
+    private volatile boolean goesOn = true;
 
     @Test
     void theClusterAnswersAsASingleServerDoes(@TempDir Path directory) throws Exception {
@@ -47,96 +68,184 @@ class MirroredMoveIT {
         assumeTrue(!time.isZero(), "it needs minutes to find anything; ask for some with -D" + TIME);
         RedisServerOptions alone =
                 RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
-        ExecutorService operators = Executors.newFixedThreadPool(2);
-        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("mirrored", SHARDS, 1));
+        SystemOptions options =
+                SystemOptions.of("mirrored", SHARDS, 1).withAgentsApart().withCoordinators(3);
+        try (SystemCluster cluster = SystemCluster.start(options);
                 RedisServer single =
                         new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
-            long end = System.nanoTime() + time.toNanos();
-            BooleanSupplier goesOn = () -> System.nanoTime() - end < 0 && !operators.isShutdown();
-            Future<Integer> moves = operators.submit(() -> move(cluster, goesOn));
-            Future<Integer> switchovers = operators.submit(() -> switchOver(cluster, goesOn));
-
-            compare(cluster, single, goesOn);
-
-            System.out.println(moves.get() + " moves, " + switchovers.get() + " switchovers");
-            assertThat(List.of(moves.get(), switchovers.get())).doesNotContain(0);
+            Map<String, Callable<Number>> tasks = new TreeMap<>();
+            tasks.put("moves", () -> move(cluster));
+            tasks.put("switchovers", () -> switchOver(cluster));
+            tasks.put("faults", () -> strike(cluster, time));
+            for (int i = 1; i <= CLIENTS; i++) {
+                String name = "client" + i;
+                tasks.put("answers to " + name, () -> compare(name, cluster, single));
+            }
+            try {
+                runTogether(tasks);
+            } finally {
+                cluster.keepLogsOfNodes();
+            }
         } finally {
-            operators.shutdownNow();
             FreePorts.release(alone.port());
         }
     }
 
-    private void compare(SystemCluster cluster, RedisServer single, BooleanSupplier goesOn) {
-        JedisClientConfig patient =
-                DefaultJedisClientConfig.builder().timeoutMillis(30_000).build();
-        try (RedisClusterClient client = RedisClusterClient.builder()
-                        .nodes(Set.copyOf(cluster.addresses()))
-                        .clientConfig(patient)
-                        .build();
-                Jedis mirror = new Jedis(single.address())) {
-            while (goesOn.getAsBoolean()) {
-                int slot = 10 * random.nextInt(SLOTS / 10);
-                Function<JedisCommands, Object> command =
-                        command("{" + HashTags.forSlot(slot) + "}" + random.nextInt(3));
-                assertThat(answer(client, command))
-                        .as("answer in slot %d", slot)
-                        .isEqualTo(command.apply(mirror));
-            }
-        }
-    }
-
-    /** A command that was refused, or redirected too often, has not run. */
-    private static Object answer(RedisClusterClient client, Function<JedisCommands, Object> command) {
-        long deadline = System.nanoTime() + SystemCluster.SOON.toNanos();
-        while (true) {
+    /** Until one ends; each must have done something by then. */
+    private void runTogether(Map<String, Callable<Number>> tasks) throws InterruptedException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Map<String, Future<Number>> counts = new TreeMap<>();
+        tasks.forEach((name, task) -> counts.put(name, threads.submit(() -> {
             try {
-                return command.apply(client);
-            } catch (JedisDataException | JedisClusterOperationException e) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw e;
-                }
+                return task.call();
+            } finally {
+                goesOn = false;
+            }
+        })));
+        threads.shutdown();
+        for (Map.Entry<String, Future<Number>> count : counts.entrySet()) {
+            try {
+                long done = count.getValue().get().longValue();
+                System.out.println(done + " " + count.getKey());
+                assertThat(done).as(count.getKey()).isPositive();
+            } catch (ExecutionException e) {
+                threads.awaitTermination(SystemCluster.START.toSeconds(), TimeUnit.SECONDS);
+                throw new AssertionError(count.getKey() + ": " + e.getCause().getMessage(), e.getCause());
             }
         }
     }
 
-    /** Each answers with something of what its key held. */
-    private Function<JedisCommands, Object> command(String key) {
-        String value = Integer.toString(random.nextInt(50));
-        return switch (random.nextInt(6)) {
-            case 0 -> redis -> redis.setGet(key + "text", value);
-            case 1 -> redis -> redis.getDel(key + "text");
-            case 2 -> redis -> redis.rpush(key + "list", value);
-            case 3 -> redis -> redis.lpop(key + "list");
-            case 4 -> redis -> redis.hincrBy(key + "hash", value, 1);
-            default -> redis -> redis.incr(key + "counter");
-        };
+    private long compare(String name, SystemCluster cluster, RedisServer single) {
+        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), single.address())) {
+            while (goesOn) {
+                // Every second one stays where it is.
+                client.ask(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
+                Await.pass(System.nanoTime(), Duration.ofMillis(1));
+            }
+            return client.compared();
+        }
     }
 
-    private static int move(SystemCluster cluster, BooleanSupplier goesOn) {
+    /** After each fault slots have to move again without anybody's help. */
+    private int strike(SystemCluster cluster, Duration time) {
+        List<Fault> faults = Stream.of(Fault.values())
+                .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
+                .toList();
         int done = 0;
-        while (goesOn.getAsBoolean()) {
-            String target = "s" + (1 + (done + 1) % SHARDS);
-            done += cluster.cli("move", "--slots=0-" + (SLOTS - 1), "--to=" + target)
-                                    .code()
-                            == 0
-                    ? 1
-                    : 0;
+        for (long began = System.nanoTime(); goesOn && System.nanoTime() - began < time.toNanos(); done++) {
+            passUpTo(1000);
+            Fault fault = faults.get(random.nextInt(faults.size()));
+            String agent = "a" + (1 + random.nextInt(2 * SHARDS));
+            System.out.println(Instant.now() + " " + fault + " " + agent + ", after " + moves + " moves");
+            strike(cluster, fault, agent);
+            cluster.heal();
+            int before = moves.get();
+            Await.until(
+                    SystemCluster.SOON.multipliedBy(2),
+                    () -> "another move: " + cluster.rest().get("/v1/status"),
+                    () -> moves.get() > before || !goesOn);
         }
         return done;
     }
 
-    /** Some are refused, as in the moment of a handover. */
-    private int switchOver(SystemCluster cluster, BooleanSupplier goesOn) {
+    private void strike(SystemCluster cluster, Fault fault, String name) {
+        JavaProcess jvm =
+                fault.name().startsWith("LEADER") ? cluster.coordinator(cluster.leader()) : cluster.agent(name);
+        RedisServer node = cluster.server(name);
+        switch (fault) {
+            case NONE -> {}
+            case AGENT_STOPPED, LEADER_STOPPED -> {
+                jvm.freeze();
+                passUpTo(LONGEST_FAULT_MILLIS);
+                jvm.thaw();
+            }
+            case AGENT_KILLED, LEADER_KILLED -> jvm.kill9();
+            case NODE_STOPPED -> stop(node);
+            case NODE_KILLED -> {
+                node.kill9();
+                passUpTo(LONGEST_FAULT_MILLIS / 4);
+            }
+            case HOST_STOPPED -> {
+                jvm.freeze();
+                stop(node);
+                jvm.thaw();
+            }
+            case HOST_KILLED -> {
+                jvm.terminateForcibly();
+                node.kill9();
+                // A primary that is back before it was replaced serves its old data until it has an agent (safety.md,
+                // A5).
+                Await.asserted(
+                        SystemCluster.SOON,
+                        () -> assertThat(cluster.shards()).map(cluster::primary).doesNotContain(name));
+                passUpTo(LONGEST_FAULT_MILLIS);
+            }
+        }
+    }
+
+    /** Its agent may kill it meanwhile. */
+    private void stop(RedisServer node) {
+        node.sigstop();
+        passUpTo(LONGEST_FAULT_MILLIS);
+        try {
+            node.sigcont();
+        } catch (RedisProcessException killed) {
+            node.onExit()
+                    .orTimeout(SystemCluster.SOON.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+
+    private int move(SystemCluster cluster) {
+        for (int round = 1; goesOn; round++) {
+            String move = MOVE.formatted(SLOTS - 1, 1 + round % SHARDS);
+            granted(() -> cluster.rest().post("/v1/operations", move))
+                    .ifPresent(
+                            operation -> awaitEnd(cluster, operation.path("id").asLong()));
+            passUpTo(50);
+        }
+        return moves.get();
+    }
+
+    private void awaitEnd(SystemCluster cluster, long id) {
+        while (goesOn) {
+            passUpTo(100);
+            Optional<JsonNode> operation = granted(() -> cluster.rest().exchange("/v1/operations/" + id));
+            String state = operation.map(known -> known.path("state").asText()).orElse("");
+            assertThat(state).as("%s", operation).isNotIn("paused", "aborted");
+            if (state.equals("done")) {
+                moves.incrementAndGet();
+                return;
+            }
+        }
+    }
+
+    private int switchOver(SystemCluster cluster) {
         int done = 0;
-        while (goesOn.getAsBoolean()) {
-            Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(1200)));
-            done += cluster.rest()
-                                    .post("/v1/shards/s" + (1 + random.nextInt(SHARDS)) + "/switchover", "{}")
-                                    .status()
-                            == 200
-                    ? 1
-                    : 0;
+        while (goesOn) {
+            passUpTo(3000);
+            String shard = "s" + (1 + random.nextInt(SHARDS));
+            if (granted(() -> cluster.rest().promoteNow("switchover", shard, ""))
+                    .isPresent()) {
+                done++;
+            }
         }
         return done;
+    }
+
+    /** Requests are refused now and then, as in the moment of a handover, or meet a coordinator that is down. */
+    private static Optional<JsonNode> granted(Supplier<Rest.Answer> request) {
+        try {
+            return Optional.of(request.get())
+                    .filter(answer -> answer.status() < 300)
+                    .map(Rest.Answer::body);
+        } catch (CompletionException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** When a fault comes, and how long it lasts, is part of it. */
+    private void passUpTo(int millis) {
+        Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
     }
 }

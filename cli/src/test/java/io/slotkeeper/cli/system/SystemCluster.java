@@ -190,6 +190,16 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return logs;
     }
 
+    /** Puts those of the servers beside those of the JVMs. */
+    void keepLogsOfNodes() throws IOException {
+        for (String agent : agents.names()) {
+            RedisServer server = server(agent);
+            Files.copy(
+                    server.options().directory().resolve("redis.log"),
+                    logs.resolve(agent + "-" + server.port() + ".log"));
+        }
+    }
+
     /** Where a test may put its own files; gone when the cluster is closed. */
     Path scratch() {
         return redis.directory();
