@@ -28,7 +28,7 @@ import java.util.function.Function;
  * {@link OrphanSlots}:
  *
  * <pre>
- * an operation has moved the slots away from the shard, and the owner was not seen to restart since
+ * an operation has moved the slots away from the shard, or begun to copy them there, and the owner was not seen to restart since
  * the primary's last process had no mark on them, and this one has had it from the start
  * the owner has no mark, and is the same process as before that start
  * </pre>
@@ -103,7 +103,7 @@ public final class OutdatedCopies {
             if (primary != null && primary.sinceNanos - before.seenNanos <= 0) {
                 SlotSet slots = unexplained
                         .intersect(servedBy(owner.id()))
-                        .intersect(givenAway(holder, primary.firstOperation));
+                        .intersect(onceCopied(holder, primary.firstOperation));
                 if (!slots.isEmpty()) {
                     outdated.add(new SlotMove(slots, holder.id(), owner.id()));
                 }
@@ -114,11 +114,11 @@ public final class OutdatedCopies {
         context.outdatedCopies(outdated);
     }
 
-    private SlotSet givenAway(Shard holder, long firstOperation) {
+    private SlotSet onceCopied(Shard holder, long firstOperation) {
         return context.state().operations().all().stream()
                 .filter(operation -> operation.id() >= firstOperation)
                 .flatMap(operation -> operation.plan().moves().stream())
-                .filter(move -> move.from().equals(holder.id()))
+                .filter(move -> move.from().equals(holder.id()) || move.to().equals(holder.id()))
                 .map(SlotMove::slots)
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
@@ -192,8 +192,8 @@ public final class OutdatedCopies {
                 Level.INFO,
                 holder.id(),
                 "OUTDATED_COPIES_DELETED",
-                holder.primary().label() + " has read keys from its disk that have moved to shard " + done.to()
-                        + " since; those of " + done.slots().size() + " slots, from slot "
+                holder.primary().label() + " has read keys from its disk that belong to shard " + done.to()
+                        + "; those of " + done.slots().size() + " slots, from slot "
                         + done.slots().first() + " on, are deleted.");
     }
 
