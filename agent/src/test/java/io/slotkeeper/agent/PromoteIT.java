@@ -8,7 +8,9 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
@@ -103,6 +105,35 @@ class PromoteIT {
 
             assertThat(harness.promoted(1, run).text()).isEmpty();
             assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+        }
+    }
+
+    /** Its primary has died with the first slots of a new shard, before it had told of them. Nobody else would ever tell. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aReplicaTakesTheFirstSlotsOfItsShardUnheard(RedisBinary binary) {
+        SlotSet first = SlotSet.parse("0-99");
+        String key = "{" + HashTags.forSlot(7) + "}";
+        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(binary);
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
+                RedisProbe heir = new RedisProbe(harness.redis.addresses().get(3))) {
+            target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", harness.id(0).hex());
+            target.command("ASKING");
+            target.command("SET", key, "copied");
+            Awaitility.await().until(() -> target.command("WAIT", "1", "100").equals(1L));
+            String run = harness.view(1).runId();
+            // The source's nodes too, which stands for its having given the slots up.
+            List.of(0, 1, 2).forEach(node -> harness.redis.server(node).kill9());
+            List<SlotMark> given = List.of(new SlotMark(SlotMark.Kind.NODE, first, harness.id(3)));
+
+            CommandReply reply = harness.promoted(
+                    3,
+                    new Order.Promote(
+                            first, SlotSet.all().minus(first), 0, "", run, LeaseTiming.defaults(), given, List.of()));
+
+            assertThat(reply.text()).isEmpty();
+            assertThat(harness.view(3).slots()).isEqualTo(first);
+            assertThat(heir.dbSize()).isOne();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.decide;
 
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
 
     /**
      * Slots of the shard that the takeover does not bring. They are nobody's as far as it knows, or those of a primary before its own: one that
-     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards.
+     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards. Or they are the
+     * first that the shard has got, and their source has given them up.
      */
     public SlotSet added() {
         boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
@@ -36,7 +38,15 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
                 free = free.minus(claim);
             }
         }
-        return free.union(ofUpperPrimary.intersect(order.slots()));
+        SlotSet sure = untold ? ofUpperPrimary.union(handedOver()) : ofUpperPrimary;
+        return free.union(sure.intersect(order.slots()));
+    }
+
+    private SlotSet handedOver() {
+        return order.marks().stream()
+                .filter(mark -> mark.kind() == SlotMark.Kind.NODE)
+                .map(SlotMark::slots)
+                .reduce(SlotSet.empty(), SlotSet::union);
     }
 
     /** Those of {@link #added} of which it has to forget the owner first. */
