@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.RedisServerOptions;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MirroredMoveIT {
     private static final String TIME = "slotkeeper.mirror.time";
     private static final String FAULTS = "slotkeeper.mirror.faults";
-    private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"s%d\"}";
+    private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"%s\"}";
     /** More than one window. */
     private static final int SLOTS = 1500;
 
@@ -54,11 +55,15 @@ class MirroredMoveIT {
         LEADER_KILLED,
         NODE_STOPPED,
         NODE_KILLED,
+        NODE_SHUT_DOWN,
         HOST_STOPPED,
         HOST_KILLED
     }
 
     private final Random random = new Random();
+    /** Moves that were asked for, and those that are done. */
+    private final AtomicInteger rounds = new AtomicInteger();
+
     private final AtomicInteger moves = new AtomicInteger();
     private volatile boolean goesOn = true;
 
@@ -73,6 +78,8 @@ class MirroredMoveIT {
         try (SystemCluster cluster = SystemCluster.start(options);
                 RedisServer single =
                         new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
+            // So it gets its first slots, and gives its last ones away, in every round.
+            assertThat(cluster.cli("drain-shard", "s3").code()).isZero();
             Map<String, Callable<Number>> tasks = new TreeMap<>();
             tasks.put("moves", () -> move(cluster));
             tasks.put("switchovers", () -> switchOver(cluster));
@@ -133,11 +140,12 @@ class MirroredMoveIT {
                 .toList();
         int done = 0;
         for (long began = System.nanoTime(); goesOn && System.nanoTime() - began < time.toNanos(); done++) {
-            passUpTo(1000);
+            passUpTo(500);
             Fault fault = faults.get(random.nextInt(faults.size()));
-            String agent = "a" + (1 + random.nextInt(2 * SHARDS));
+            JavaProcess leader = cluster.coordinator(cluster.leader());
+            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitHandover(cluster);
             System.out.println(Instant.now() + " " + fault + " " + agent + ", after " + moves + " moves");
-            strike(cluster, fault, agent);
+            strike(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
             cluster.heal();
             int before = moves.get();
             Await.until(
@@ -148,9 +156,33 @@ class MirroredMoveIT {
         return done;
     }
 
-    private void strike(SystemCluster cluster, Fault fault, String name) {
-        JavaProcess jvm =
-                fault.name().startsWith("LEADER") ? cluster.coordinator(cluster.leader()) : cluster.agent(name);
+    private String anyAgent() {
+        return "a" + (1 + random.nextInt(2 * SHARDS));
+    }
+
+    /** It takes milliseconds, and follows when the copy leaves the source's replicas. Returns the agent of source or target. */
+    private String awaitHandover(SystemCluster cluster) {
+        int next = rounds.get();
+        String source = cluster.primary(targetOf(next - 1));
+        String target = cluster.primary(targetOf(next));
+        try (RedisProbe probe = cluster.probe(source)) {
+            for (boolean copying : List.of(true, false)) {
+                while (goesOn
+                        && rounds.get() == next
+                        && probe.command("INFO", "replication").toString().contains("port=0,") != copying) {
+                    passUpTo(10);
+                }
+            }
+        }
+        passUpTo(40);
+        return random.nextBoolean() ? source : target;
+    }
+
+    private static String targetOf(int round) {
+        return "s" + (1 + Math.floorMod(round, SHARDS));
+    }
+
+    private void strike(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
         RedisServer node = cluster.server(name);
         switch (fault) {
             case NONE -> {}
@@ -165,6 +197,7 @@ class MirroredMoveIT {
                 node.kill9();
                 passUpTo(LONGEST_FAULT_MILLIS / 4);
             }
+            case NODE_SHUT_DOWN -> node.stop();
             case HOST_STOPPED -> {
                 jvm.freeze();
                 stop(node);
@@ -197,8 +230,8 @@ class MirroredMoveIT {
     }
 
     private int move(SystemCluster cluster) {
-        for (int round = 1; goesOn; round++) {
-            String move = MOVE.formatted(SLOTS - 1, 1 + round % SHARDS);
+        while (goesOn) {
+            String move = MOVE.formatted(SLOTS - 1, targetOf(rounds.incrementAndGet()));
             granted(() -> cluster.rest().post("/v1/operations", move))
                     .ifPresent(
                             operation -> awaitEnd(cluster, operation.path("id").asLong()));
