@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
@@ -80,6 +81,26 @@ class ValkeyTakeoverIT {
                 .isEqualTo(1);
     }
 
+    /** Their source has yet to give them away, and deletes its own keys when it hears of a claim. */
+    @Test
+    void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim() {
+        SlotSet window = SlotSet.parse("0-99");
+        List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, window, harness.id(0)));
+
+        promote(new Order.Promote(
+                SlotSet.empty(), SlotSet.all().minus(window), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+
+        assertThat(harness.view(3).keys()).isEqualTo(1);
+        assertThat(harness.view(3).slots()).isEqualTo(SlotSet.empty());
+        assertThat(harness.view(3).looseEnds().open()).isEqualTo(window);
+        try (RedisProbe source = probe(0)) {
+            Awaitility.await().until(() -> source.clusterNodes().stream()
+                    .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
+        }
+        harness.done(0, new Order.Report());
+        assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
+    }
+
     @Test
     void aUserWithoutScriptsTakesOverAllTheSame() {
         try (RedisProbe replica = probe(3)) {
@@ -92,10 +113,12 @@ class ValkeyTakeoverIT {
                 .isEqualTo(1);
     }
 
-    /** An agent that has just started refuses it. */
     private void promote(SlotSet slots) {
-        Order order =
-                new Order.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+        promote(new Order.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
+    }
+
+    /** An agent that has just started refuses it. */
+    private void promote(Order order) {
         Awaitility.await().untilAsserted(() -> harness.done(3, order));
     }
 

@@ -25,7 +25,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Request;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -234,12 +233,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      * them, and Valkey 9 ends by a failed assertion when a primary with replicas is told of slots within a transaction.
      */
     private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
-        List<Request> requests = new ArrayList<>();
-        requests.addAll(SlotCommands.inParts("DELSLOTS", slotsOf(slots, Takeover::disowned)));
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", slotsOf(slots, Takeover::added)));
-        // Valkey would delete the keys of slots that it gets only afterwards.
-        requests.add(mayBeValkey() ? requests.size() : 0, takeover);
-        order.marks().forEach(mark -> mark.slots().stream()
+        List<Request> requests = TakeoverCommands.around(takeover, slots, mayBeValkey());
+        slots.map(Takeover::marks).orElse(order.marks()).forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
         order.formers().stream()
                 .filter(this::isUnheard)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -56,6 +57,43 @@ class ValkeyIT {
 
             assertThat(data.differences()).isEmpty();
             Await.asserted(SystemCluster.SOON, () -> MigrationIT.assertClosed(cluster));
+        }
+    }
+
+    /** The log has given a slot away, and the target dies before it has taken it. Its replica has no mark, as one that has just come back. */
+    @Test
+    void aTargetThatDiesInAHandoverCostsNoKey() {
+        SystemOptions options = SystemOptions.of("valkey-handover", 2, 1)
+                .withBinary(valkeyOrSkip())
+                .inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options);
+                RedisProbe source = cluster.probe(cluster.primary("s1"));
+                RedisProbe target = cluster.probe(cluster.primary("s2"))) {
+            String fill = "for i = 1, 100 do redis.call('SET', KEYS[1] .. i, i) end";
+            Await.asserted(
+                    SystemCluster.SOON, () -> source.command("EVAL", fill, "1", "{" + HashTags.forSlot(7) + "}"));
+            target.command("ACL", "SETUSER", "tester", "on", "nopass", "+@all");
+            target.command("AUTH", "tester", "any");
+            Rest.Answer begun = cluster.rest()
+                    .post("/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"s2\",\"keysPerSecond\":1}");
+            long id = begun.body().path("id").asLong();
+            Await.until(SystemCluster.SOON, () -> "the first copy of " + begun, () -> target.dbSize() > 0);
+            // No signal meets that moment, so the target refuses every way to take the slot.
+            target.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+            assertThat(cluster.cli("operations", Long.toString(id), "--throttle", "0")
+                            .code())
+                    .isZero();
+            Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", 7));
+            Await.asserted(SystemCluster.SOON, () -> target.command("CLUSTER", "SETSLOT", "7", "STABLE"));
+
+            cluster.server(cluster.primary("s2")).kill9();
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(
+                            cluster.rest().get("/v1/operations/" + id).toString())
+                    .contains("\"state\":\"done\""));
+            try (RedisProbe successor = cluster.probe(cluster.primary("s2"))) {
+                assertThat(successor.dbSize()).isEqualTo(100);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What nodes may or must believe about slots on their way, according to the log. Pure. */
 public final class OpenSlots {
@@ -50,6 +51,16 @@ public final class OpenSlots {
         state.operations().windows().forEach(window -> mark(state.map(), shard, candidate, window)
                 .ifPresent(marks::add));
         return marks;
+    }
+
+    /** The marks by which a target imports each window that has any of these slots. */
+    public static Stream<SlotMark> importsOf(ClusterState state, SlotSet slots) {
+        return state.operations()
+                .windows()
+                .map(MoveWindow::move)
+                .filter(move -> move.slots().intersects(slots))
+                .flatMap(move -> primaryOf(state.map(), move.from()).stream()
+                        .map(source -> new SlotMark(SlotMark.Kind.IMPORTING, move.slots(), source.id())));
     }
 
     private static Optional<SlotMark> mark(SlotMap map, String shard, NodeId candidate, MoveWindow window) {

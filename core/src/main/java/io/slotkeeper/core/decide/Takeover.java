@@ -3,6 +3,7 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,8 +28,8 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
 
     /**
      * Slots of the shard that the takeover does not bring. They are nobody's as far as it knows, or those of a primary before its own: one that
-     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards. Or they are the
-     * first that the shard has got, and their source has given them up.
+     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards. Or they have
+     * just come to the shard, and their source has given them up.
      */
     public SlotSet added() {
         boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
@@ -38,23 +39,53 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
                 free = free.minus(claim);
             }
         }
-        SlotSet sure = untold ? ofUpperPrimary.union(handedOver()) : ofUpperPrimary;
-        return free.union(sure.intersect(order.slots()));
+        SlotSet handedOver = marked(SlotMark.Kind.NODE).minus(brought());
+        return free.union(ofUpperPrimary.union(handedOver).intersect(order.slots()));
     }
 
-    private SlotSet handedOver() {
-        return order.marks().stream()
-                .filter(mark -> mark.kind() == SlotMark.Kind.NODE)
-                .map(SlotMark::slots)
-                .reduce(SlotSet.empty(), SlotSet::union);
+    /**
+     * Slots that the log has given to the shard, and that it only imports while their source claims them. Its copies may soon be the only ones, and
+     * a takeover of Valkey would delete them: a replica has marks only if its primary knew and fed it when they were set.
+     */
+    public SlotSet awaited() {
+        SlotSet imported = marked(SlotMark.Kind.IMPORTING);
+        if (imported.isEmpty()) {
+            return imported;
+        }
+        SlotSet own = order.slots().isEmpty() ? imported.minus(order.others()) : imported.intersect(order.slots());
+        return own.intersect(claimed()).minus(brought()).minus(added());
+    }
+
+    /** Those of the order; but it does not import what it owns. */
+    public List<SlotMark> marks() {
+        List<SlotMark> marks = new ArrayList<>();
+        for (SlotMark mark : order.marks()) {
+            SlotSet slots = mark.kind() == SlotMark.Kind.IMPORTING
+                    ? mark.slots().minus(brought()).minus(added())
+                    : mark.slots();
+            if (!slots.isEmpty()) {
+                marks.add(new SlotMark(mark.kind(), slots, mark.node()));
+            }
+        }
+        return marks;
+    }
+
+    private SlotSet marked(SlotMark.Kind kind) {
+        SlotSet slots = SlotSet.empty();
+        for (SlotMark mark : order.marks()) {
+            slots = mark.kind() == kind ? slots.union(mark.slots()) : slots;
+        }
+        return slots;
+    }
+
+    private SlotSet claimed() {
+        return claims.stream().reduce(SlotSet.empty(), SlotSet::union);
     }
 
     /** Those of {@link #added} of which it has to forget the owner first. */
     public SlotSet disowned() {
         SlotSet added = added();
-        return added.isEmpty()
-                ? added
-                : claims.stream().reduce(SlotSet.empty(), SlotSet::union).intersect(added);
+        return added.isEmpty() ? added : claimed().intersect(added);
     }
 
     /** Whether it would be a primary without any of the shard's slots, which can only delete its keys. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Carries out one open election of this leader. Everything that failovers and switchovers have in common. */
 abstract class PromotionRun {
@@ -183,9 +184,16 @@ abstract class PromotionRun {
 
     private List<SlotMark> marks() {
         SlotSet claimed = stillClaimed();
-        return OpenSlots.marksOf(context.state(), shard.id(), candidate.id()).stream()
+        List<SlotMark> marks = OpenSlots.marksOf(context.state(), shard.id(), candidate.id()).stream()
                 .filter(mark ->
                         !mark.slots().intersects(claimed) && !mark.slots().intersects(context.unmarkedSlots()))
+                .toList();
+        if (claimed.isEmpty()
+                || context.sight(candidate).view().filter(NodeView::mayBeValkey).isEmpty()) {
+            return marks;
+        }
+        // Valkey keeps the copies of these slots only while it imports them.
+        return Stream.concat(marks.stream(), OpenSlots.importsOf(context.state(), claimed))
                 .toList();
     }
 

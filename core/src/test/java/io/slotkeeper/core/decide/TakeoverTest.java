@@ -2,8 +2,10 @@ package io.slotkeeper.core.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +57,35 @@ class TakeoverTest {
         Takeover takeover = new Takeover(ORDER, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
 
         assertThat(takeover.isPartial()).isEqualTo(partial);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                              | mark      | of      | primary | added | awaited | marks
+            their source has given them up      | NODE      | 50-99   | 0-49    | 50-99 | -       | 1
+            and they are the shard's first      | NODE      | 0-99    | -       | 0-99  | -       | 1
+            its own shard has given them away   | NODE      | 100-149 | 0-99    | -     | -       | 1
+            their source claims them still      | IMPORTING | 50-99   | 0-49    | -     | 50-99   | 1
+            but its primary has told of them    | IMPORTING | 50-99   | 0-99    | -     | -       | 0
+            they are another's by the log       | IMPORTING | 100-149 | 0-99    | -     | -       | 1
+            """)
+    void slotsOnTheirWay(
+            String name, SlotMark.Kind kind, String window, String primary, String added, String awaited, int marks) {
+        SlotMark mark = new SlotMark(kind, slots(window), new NodeId("a".repeat(40)));
+        Order.Promote order = new Order.Promote(
+                ORDER.slots(), ORDER.others(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
+        SlotSet own = slots(primary);
+
+        Takeover takeover = new Takeover(
+                order,
+                Optional.of(own),
+                SlotSet.empty(),
+                List.of(own, slots("0-199").minus(own)));
+
+        assertThat(takeover.added()).isEqualTo(slots(added));
+        assertThat(takeover.awaited()).isEqualTo(slots(awaited));
+        assertThat(takeover.marks()).hasSize(marks);
+        assertThat(takeover.isInVain()).isFalse();
     }
 
     private static SlotSet slots(String text) {
