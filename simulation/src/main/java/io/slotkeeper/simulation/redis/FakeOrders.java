@@ -47,11 +47,7 @@ public final class FakeOrders {
                 });
             case DECLARE, DISCLOSE -> Result.DONE;
             case SET_SLOTS -> setSlots((SlotOrder.SetSlots) order, node, redis);
-            case MOVE_KEYS, SCAN_SLOTS, RESTORE_KEYS -> Result.DONE;
-            case PURGE_SLOTS ->
-                done(() -> node.openSlots = node.openSlots.stream()
-                        .filter(open -> !((SlotOrder.PurgeSlots) order).slots().containsAll(open.slots()))
-                        .toList());
+            case MOVE_KEYS, SCAN_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
             case MIGRATE_SLOTS -> {
                 SlotOrder.MigrateSlots move = (SlotOrder.MigrateSlots) order;
                 FakeNode target = redis.node(move.target().id());

@@ -53,6 +53,7 @@ class OutdatedCopiesScenarioTest {
     void theyAreDeletedAndNothingMoves() {
         cluster.crash(source);
         startWithKeysOf(MOVED);
+        awaitPurge();
         cluster.run(15_000);
 
         assertThat(purges()).singleElement().satisfies(this::isOfTheOutdatedKeys);
@@ -66,6 +67,7 @@ class OutdatedCopiesScenarioTest {
         cluster.run(500);
 
         Operation back = accepted(cluster, request(OperationKind.MOVE, "s1"));
+        awaitPurge();
 
         assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.DONE);
         assertThat(purges()).first().satisfies(this::isOfTheOutdatedKeys);
@@ -102,6 +104,12 @@ class OutdatedCopiesScenarioTest {
         mark(source, Direction.IMPORTING, owner, slot);
         source.node().strandedKeys = 3;
         cluster.start(source, false);
+    }
+
+    /** The simulator's nodes keep their marks through it. */
+    private void awaitPurge() {
+        assertThat(cluster.runUntil(() -> !purges().isEmpty(), 5000)).isTrue();
+        source.node().openSlots = List.of();
     }
 
     private static void mark(FakeAgent agent, Direction way, FakeAgent peer, int slot) {
