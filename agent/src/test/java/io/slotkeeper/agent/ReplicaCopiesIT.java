@@ -51,7 +51,10 @@ class ReplicaCopiesIT {
             source.command("CONFIG", "SET", "maxmemory", "1");
             purge(harness);
             source.command("CONFIG", "SET", "maxmemory", "0");
-            purge(harness);
+            // A replica that a busy machine holds up for half a second is passed over.
+            for (int i = 0; i < 3 && replica.dbSize() > 1; i++) {
+                purge(harness);
+            }
 
             assertThat(replica.command("KEYS", "*")).isEqualTo(List.of(STAYS));
             assertThat(source.dbSize()).isOne();

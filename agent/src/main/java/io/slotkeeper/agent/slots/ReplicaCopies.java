@@ -2,8 +2,6 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.node.ClusterNodeLine;
-import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
@@ -22,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +41,9 @@ final class ReplicaCopies {
 
     private static final int ANSWER_MILLIS = 500;
     private static final String NO_MEMORY = "OOM";
+    /** Gossip tells of a new replica seconds later. Copies and imports have port 0. */
+    private static final Pattern FED =
+            Pattern.compile("^slave\\d+:ip=([^,]+),port=([1-9]\\d*),state=online", Pattern.MULTILINE);
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -65,29 +67,23 @@ final class ReplicaCopies {
         if (slots.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return node.run(List.of(NodeRequests.of("INFO"), NodeRequests.of("CLUSTER", "NODES")))
-                .compose(replies -> {
-                    InfoReply own = InfoReply.parse(replies.get(0).text());
-                    if (own.onlineReplicas() == 0
-                            || ServerVersion.parse(own.text("redis_version")).atLeast(7, 2)) {
-                        return Future.succeededFuture(Optional.empty());
-                    }
-                    ClusterNodesReply nodes =
-                            ClusterNodesReply.parse(replies.get(1).text());
-                    List<Future<Optional<Found>>> counts = nodes.lines().stream()
-                            .filter(line -> line.connected()
-                                    && line.primary()
-                                            .equals(Optional.of(nodes.myself().id())))
-                            .map(replica -> count(replica, slots, own))
-                            .toList();
-                    return Future.all(counts).map(all -> counts.stream()
-                            .flatMap(count -> count.result().stream())
-                            .findFirst());
-                });
+        return node.run(NodeRequests.of("INFO")).compose(info -> {
+            InfoReply own = InfoReply.parse(info.text());
+            if (own.onlineReplicas() == 0
+                    || ServerVersion.parse(own.text("redis_version")).atLeast(7, 2)) {
+                return Future.succeededFuture(Optional.empty());
+            }
+            List<Future<Optional<Found>>> counts = FED.matcher(info.text())
+                    .results()
+                    .map(fed -> count(RedisAddress.tcp(fed.group(1), Integer.parseInt(fed.group(2))), slots, own))
+                    .toList();
+            return Future.all(counts).map(all -> counts.stream()
+                    .flatMap(count -> count.result().stream())
+                    .findFirst());
+        });
     }
 
-    private Future<Optional<Found>> count(ClusterNodeLine replica, SlotSet slots, InfoReply own) {
-        RedisAddress address = RedisAddress.tcp(replica.host(), replica.port());
+    private Future<Optional<Found>> count(RedisAddress address, SlotSet slots, InfoReply own) {
         SideConnection connection = new SideConnection(vertx, options, address);
         List<Request> questions = new ArrayList<>(SlotCommands.count(slots));
         questions.add(NodeRequests.INFO_REPLICATION);
