@@ -60,13 +60,28 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
             // A node has redirected it, and Lettuce does not know the other one yet: it has not run.
             unanswered = false;
         }
-        if (isOfTheConnection(failure) && !isDone()) {
-            connectionLost();
-            if (isDone() || again()) {
-                return true;
-            }
+        return (isOfTheConnection(failure) && outlivesConnection()) || super.completeExceptionally(failure);
+    }
+
+    /**
+     * Lettuce cancels what comes to the connection of a node in the moment in which it closes that. Unlike an application, it notes
+     * an error first.
+     */
+    @Override
+    public void cancel() {
+        boolean byLettuce = getOutput() != null && getOutput().hasError();
+        if (!byLettuce || !outlivesConnection()) {
+            super.cancel();
         }
-        return super.completeExceptionally(failure);
+    }
+
+    /** Whether it is sent again, or has ended with an unknown outcome. */
+    private boolean outlivesConnection() {
+        if (isDone()) {
+            return false;
+        }
+        connectionLost();
+        return isDone() || again();
     }
 
     private static boolean isPassing(String error) {
