@@ -25,6 +25,7 @@ class ScalingIT {
             cluster.agents().addNode("a6");
             awaitSpare(cluster, "a5");
             awaitSpare(cluster, "a6");
+            cluster.agents().takePrecedence();
             check(cluster, 2, 4);
 
             done(cluster.cli("add-shard", "--dry-run"), "");

@@ -10,6 +10,7 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.reshard.OperationRequests;
 import io.vertx.core.Future;
 import java.util.function.Function;
 
@@ -60,9 +61,9 @@ record LeaderCalls(Lines lines, AppliedPosition progress) {
         if (request instanceof MaintenanceRequest) {
             return request instanceof MaintenanceRequest.Drain drain ? drain.timeoutMillis() : 0;
         }
-        if (request instanceof OperationRequest) {
-            return request instanceof OperationRequest.Start start && start.dryRun() ? PlanWeighing.LASTS_MILLIS : 0;
+        if (request instanceof OperationRequest.Start start) {
+            return OperationRequests.SPARES_MILLIS + (start.dryRun() ? PlanWeighing.LASTS_MILLIS : 0);
         }
-        return LASTS_MILLIS;
+        return request instanceof OperationRequest ? 0 : LASTS_MILLIS;
     }
 }

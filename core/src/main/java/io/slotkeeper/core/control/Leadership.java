@@ -175,6 +175,7 @@ final class Leadership {
         formation.planWhenGathered();
         context.state().map().shards().forEach(this::attendTo);
         migrations.attend();
+        operations.tick();
         differences.tick();
         declarations.tick();
         adoption.tick();

@@ -69,10 +69,15 @@ public final class Formation {
 
     /** Up, a primary, and without slots, keys or acquaintances. */
     public static boolean isFresh(NodeSight sight) {
-        return sight.isUpAs(NodeRole.PRIMARY)
-                && sight.view()
-                        .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
-                        .isPresent();
+        return sight.isUp() && wasFresh(sight);
+    }
+
+    /** A primary without slots, keys or acquaintances when it last answered. */
+    public static boolean wasFresh(NodeSight sight) {
+        return sight.view()
+                .filter(v -> v.role() == NodeRole.PRIMARY)
+                .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
+                .isPresent();
     }
 
     public void attendTo(Shard shard) {

@@ -11,6 +11,7 @@ import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
@@ -160,14 +161,35 @@ final class NodePlanner {
 
     private List<Node> unused(boolean retired) {
         return context.state().nodes().values().stream()
-                .filter(node ->
-                        context.state().maintenance().membership().retired().contains(node.id()) == retired)
+                .filter(node -> isRetired(node) == retired)
                 .filter(this::isSpare)
                 .toList();
     }
 
+    private boolean isRetired(Node node) {
+        return context.state().maintenance().membership().retired().contains(node.id());
+    }
+
     private boolean isSpare(Node node) {
-        return shardOf(node).isEmpty() && !isPromised(node) && Formation.isFresh(context.sight(node));
+        return isFree(node) && Formation.isFresh(context.sight(node));
+    }
+
+    private boolean isFree(Node node) {
+        return shardOf(node).isEmpty() && !isPromised(node);
+    }
+
+    /** Those that a request could use if they, or their agents, were not silent: of the named ones, or of all where none is named. */
+    List<Node> silentSpares(List<String> named) {
+        Stream<Node> wanted = named.isEmpty()
+                ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
+                : named.stream().flatMap(name -> names.present(name).stream());
+        return wanted.filter(this::isFree)
+                .filter(node -> isSilentSpare(context.sight(node)))
+                .toList();
+    }
+
+    private static boolean isSilentSpare(NodeSight sight) {
+        return Formation.wasFresh(sight) && (!sight.agentAlive() || sight.isIn(ProcessState.SILENT, ProcessState.BUSY));
     }
 
     /** An operation that waits will use it. */

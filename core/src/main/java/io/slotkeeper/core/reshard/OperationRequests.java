@@ -19,29 +19,50 @@ import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.request.Result;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** Takes requests for operations: plans and checks them, has them committed, and answers. */
+/**
+ * Takes requests for operations: plans and checks them, has them committed, and answers. One that lacks nodes while a spare is silent
+ * is planned again with every tick, for {@link #SPARES_MILLIS} at most.
+ */
 public final class OperationRequests {
+    /** How long a request waits for spares that are silent. */
+    public static final long SPARES_MILLIS = 3000;
+
     private final LoopContext context;
     private final OperationPlanner planner;
     private final PlanWeighing scales;
+    private final SilentSpares silentSpares;
+    private final List<Asked> waiting = new ArrayList<>();
+
+    private record Asked(long requestId, OperationRequest.Start start, long sinceNanos) {}
 
     public OperationRequests(LoopContext context, PlanWeighing scales) {
         this.context = context;
         this.scales = scales;
         this.planner = new OperationPlanner(context);
+        this.silentSpares = new SilentSpares(context);
     }
 
     public void requested(long requestId, OperationRequest request) {
         if (request instanceof OperationRequest.Start start) {
-            start(requestId, start);
+            start(new Asked(requestId, start, context.now().nanos()));
         } else if (request instanceof OperationRequest.Steer steer) {
             steer(requestId, steer);
         }
     }
 
-    private void start(long requestId, OperationRequest.Start start) {
+    public void tick() {
+        List<Asked> due = List.copyOf(waiting);
+        waiting.clear();
+        due.forEach(this::start);
+    }
+
+    private void start(Asked asked) {
+        long requestId = asked.requestId();
+        OperationRequest.Start start = asked.start();
         if (!context.inCharge()) {
             context.refuse(
                     requestId,
@@ -64,7 +85,7 @@ public final class OperationRequests {
             context.refuse(requestId, RefusalCode.valueOf(refused.refusal().name()), refused.getMessage());
             return;
         } catch (RefusedException refused) {
-            context.refuse(requestId, refused.code(), refused.getMessage());
+            waitOrRefuse(asked, refused);
             return;
         }
         if (start.dryRun()) {
@@ -85,6 +106,15 @@ public final class OperationRequests {
                     id,
                     new OperationStarted(
                             id, plan, start.settings(), context.now().epochMillis()));
+        }
+    }
+
+    private void waitOrRefuse(Asked asked, RefusedException refused) {
+        if (silentSpares.mayMend(asked.start(), refused)
+                && context.now().millisSince(asked.sinceNanos()) < SPARES_MILLIS) {
+            waiting.add(asked);
+        } else {
+            context.refuse(asked.requestId(), refused.code(), silentSpares.explain(asked.start(), refused));
         }
     }
 

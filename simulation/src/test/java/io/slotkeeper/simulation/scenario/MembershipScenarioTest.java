@@ -22,10 +22,14 @@ import io.slotkeeper.core.record.Membership;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.reshard.OperationRequests;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes join shards and leave them, because somebody asks for it or by policy. */
 class MembershipScenarioTest {
@@ -51,6 +55,40 @@ class MembershipScenarioTest {
         cluster.crash(cluster.primaryOf("s2"));
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s2").equals(spare) && cluster.allActive(), 2000))
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRequestWaitsForASpareWhoseAgentIsLate(boolean named) {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent punctual = spare(cluster);
+        FakeAgent late = spare(cluster);
+        late.process().pause(2500);
+        cluster.run(1500);
+
+        String[] names = named ? new String[] {punctual.name(), late.name()} : new String[0];
+        Operation begun = accepted(cluster, request(OperationKind.ADD_SHARD, "", names));
+
+        assertThat(awaitEnd(cluster, begun)).isEqualTo(OperationState.DONE);
+        assertThat(cluster.shard("s3").nodes().map(Node::agent)).containsOnly(punctual.name(), late.name());
+    }
+
+    @Test
+    void aSpareThatStaysSilentIsNamedInTheRefusal() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        spare(cluster);
+        FakeAgent silent = spare(cluster);
+        silent.stop();
+        cluster.run(1500);
+
+        long id = cluster.request(request(OperationKind.ADD_SHARD, ""));
+        cluster.run(OperationRequests.SPARES_MILLIS + 200);
+
+        assertThat(cluster.operationAnswer(id)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> {
+            assertThat(refused.code()).isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
+            assertThat(refused.text()).endsWith(silent.name() + " would do, but node or agent is silent");
+        });
+        assertThat(cluster.log().state().operations().all()).isEmpty();
     }
 
     @Test
