@@ -319,6 +319,8 @@ abstract class WindowRun {
             }
         }
         step++;
+        // No answer is due that would take the run further before the next tick.
+        port.wakeUp(1);
     }
 
     private void tell(Node node, String shard) {
