@@ -2,11 +2,13 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveLimits;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -14,8 +16,10 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What agents are told of an operation's speed. */
+/** What agents are told of an operation's speed, and how soon. */
 class MoveSpeedScenarioTest {
 
     @Test
@@ -28,6 +32,30 @@ class MoveSpeedScenarioTest {
     void fullSpeedIsNoThrottle() {
         assertThat(limitsAt(1000).maxKeys()).isPositive();
         assertThat(limitsAt(MoveSettings.FULL_SPEED).maxKeys()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 33, 66})
+    void copiesAreDeletedAsSoonAsAllNodesAreToldWheneverTheNextTickIsDue(long laterMillis) {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        String source = cluster.primaryOf("s1").name();
+        List<String> others = List.of(
+                cluster.replicasOf("s1").get(0).name(),
+                cluster.replicasOf("s2").get(0).name());
+        cluster.run(laterMillis);
+
+        AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+
+        assertThat(cluster.runUntil(
+                        () -> ordered(cluster, SlotOrder.SetSlots.class).containsAll(others), 5000))
+                .isTrue();
+        assertThat(cluster.runUntil(
+                        () -> ordered(cluster, SlotOrder.PurgeSlots.class).contains(source), 20))
+                .isTrue();
+    }
+
+    private static List<String> ordered(StagedCluster cluster, Class<? extends Order> order) {
+        return cluster.sent(order).stream().map(Effect.Send::agent).toList();
     }
 
     private static MoveLimits limitsAt(long keysPerSecond) {
