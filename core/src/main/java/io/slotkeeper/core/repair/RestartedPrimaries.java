@@ -41,8 +41,15 @@ final class RestartedPrimaries {
         }
     }
 
-    /** A replica that was promoted by hand holds back copies too. Of a process that nobody saw end, only a dump tells. */
+    /**
+     * A replica that was promoted by hand holds back copies too, and so does any young primary whose agent has just started. Of a process that nobody saw
+     * end, only a dump tells; but one that was promoted has a former history as well.
+     */
     private static boolean hasRestarted(NodeView now, Optional<NodeView> before) {
+        if (before.filter(former -> former.runId().equals(now.runId()) && !former.isUnproven())
+                .isPresent()) {
+            return false;
+        }
         boolean another = before.filter(former ->
                         former.role() == NodeRole.PRIMARY && !former.runId().equals(now.runId()))
                 .isPresent();

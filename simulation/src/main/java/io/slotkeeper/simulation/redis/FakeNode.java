@@ -336,6 +336,13 @@ public final class FakeNode {
         return syncHeld || fenced;
     }
 
+    /** As an agent leaves it that has started beside a young primary, and cannot tell whether that was promoted. */
+    public void seemJustStarted() {
+        syncHeld = true;
+        elected = false;
+        holdsWhatItRead = true;
+    }
+
     boolean hasBacklog() {
         return backlogFrom != FakeReplication.NO_BACKLOG;
     }

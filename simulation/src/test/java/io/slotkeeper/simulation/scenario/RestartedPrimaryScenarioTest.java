@@ -111,6 +111,25 @@ class RestartedPrimaryScenarioTest {
         assertThat(restarts(cluster)).hasSize(1);
     }
 
+    @Test
+    void nothingIsSaidWhenOnlyTheAgentOfAPromotedNodeStartsAgain() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent heir = cluster.replicasOf("s1").get(0);
+        assertThat(cluster.write(cluster.primaryOf("s1"), 100)).isTrue();
+        cluster.run(2000);
+        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.run(10_000);
+        assertThat(cluster.primaryOf("s1")).isSameAs(heir);
+
+        heir.stop();
+        heir.node().seemJustStarted();
+        heir.restart();
+        cluster.run(10_000);
+
+        assertThat(heir.node().syncHeld).isFalse();
+        assertThat(restarts(cluster)).isEmpty();
+    }
+
     private static List<String> restarts(StagedCluster cluster) {
         return cluster.log().state().history().stream()
                 .filter(entry -> entry.code().equals("PRIMARY_RESTARTED"))
