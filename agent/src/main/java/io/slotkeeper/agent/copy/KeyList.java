@@ -18,6 +18,9 @@ final class KeyList {
     /** Enough to go on with, and no long answer. */
     private static final int KEYS_AT_ONCE = 250;
 
+    /** Where names are long, fewer are enough. */
+    private static final int BYTES_AT_ONCE = 512 * 1024;
+
     private static final int SLOTS_AT_ONCE = 64;
     private static final String ALL_KEYS = "1000000000";
     private static final String BROKEN = "the connection that lists keys broke";
@@ -28,6 +31,7 @@ final class KeyList {
     private final Deque<Integer> slots = new ArrayDeque<>();
     private final BitSet asked = new BitSet(KeySlot.SLOTS);
     private final Deque<byte[]> names = new ArrayDeque<>();
+    private long nameBytes;
     private int slotsAtOnce = 1;
     /** Answers whose beginning is still to come. */
     private int answersLeft;
@@ -68,7 +72,9 @@ final class KeyList {
 
     /** The next name; only while there is one. */
     byte[] next() {
-        return names.remove();
+        byte[] name = names.remove();
+        nameBytes -= name.length;
+        return name;
     }
 
     private boolean isListing() {
@@ -77,7 +83,7 @@ final class KeyList {
 
     /** Has more names come when few are left. */
     void goOn() {
-        if (names.size() >= KEYS_AT_ONCE / 2) {
+        if (names.size() >= KEYS_AT_ONCE / 2 || nameBytes >= BYTES_AT_ONCE / 2) {
             return;
         }
         // The last piece of an answer may have paused the connection too.
@@ -101,7 +107,7 @@ final class KeyList {
 
     private void received(Buffer chunk) {
         answers.read(chunk);
-        if (names.size() >= KEYS_AT_ONCE) {
+        if (names.size() >= KEYS_AT_ONCE || nameBytes >= BYTES_AT_ONCE) {
             node.pause();
         }
         if (!isListing()) {
@@ -112,6 +118,7 @@ final class KeyList {
 
     private void named(byte[] name) {
         names.add(name);
+        nameBytes += name.length;
         namesLeft--;
     }
 

@@ -212,7 +212,7 @@ final class KeyPump {
             lineBreakLeft = LINE_BREAK.length;
             open++;
             bytes += length;
-            usualBytes += 0.05 * (length - usualBytes);
+            usualBytes += 0.05 * (key.length + length - usualBytes);
         }
     }
 

@@ -24,6 +24,11 @@ final class KeyDeletion {
     /** Clients wait for about a millisecond. */
     private static final int KEYS_AT_ONCE = 256;
 
+    /** Names pass through the agent's small heap, and nobody knows how long they are before the first have come. */
+    private static final int FIRST_KEYS = 16;
+
+    private static final int BYTES_AT_ONCE = 1 << 20;
+
     private static final Command UNLINK = Command.create("UNLINK");
     private static final Request ASKING = NodeRequests.of("ASKING");
 
@@ -32,6 +37,7 @@ final class KeyDeletion {
     private final Deque<Holding> left;
     private final long untilNanos;
     private final Promise<Boolean> end = Promise.promise();
+    private int keysAtOnce = FIRST_KEYS;
 
     /** A slot and how many keys it holds. */
     record Holding(int slot, long keys) {
@@ -84,7 +90,7 @@ final class KeyDeletion {
 
     private List<Request> nextLists() {
         List<Request> lists = new ArrayList<>();
-        long room = KEYS_AT_ONCE;
+        long room = keysAtOnce;
         while (room > 0 && !left.isEmpty()) {
             Holding held = left.remove();
             lists.add(SlotCommands.keys(held.slot(), (int) room));
@@ -101,6 +107,9 @@ final class KeyDeletion {
                 .map(SlotCommands::names)
                 .filter(names -> !names.isEmpty())
                 .toList();
+        int longest =
+                slots.stream().flatMap(List::stream).mapToInt(Buffer::length).reduce(1, Math::max);
+        keysAtOnce = Math.min(KEYS_AT_ONCE, 1 + BYTES_AT_ONCE / longest);
         return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
     }
 

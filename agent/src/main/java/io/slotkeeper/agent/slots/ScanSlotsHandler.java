@@ -50,7 +50,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     /** Nobody can ask for the next keys of a slot: so many names are one answer of some megabytes. */
     private static final int MOST_KEYS_PER_SLOT = 20_000;
 
-    private static final int MOST_NAME_BYTES = 8 << 20;
+    private static final int MOST_NAME_BYTES = 4 << 20;
     private static final int SAMPLE = 32;
 
     private final NodeCommands node;

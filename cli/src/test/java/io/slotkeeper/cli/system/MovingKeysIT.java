@@ -158,6 +158,26 @@ class MovingKeysIT {
         }
     }
 
+    /** Together they are more than an agent's heap; nothing here would start one again that has ended. */
+    @Test
+    void keysWithVeryLongNamesMove(SystemCluster cluster) {
+        String to = other(cluster);
+        String each = "for i = 1, 1000 do local name = KEYS[1] .. i .. string.rep('n', 60000); %s end";
+        try (RedisProbe source = primary(cluster, owner(cluster));
+                RedisProbe target = primary(cluster, to)) {
+            long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
+            source.command("EVAL", each.formatted("redis.call('SET', name, i)"), "1", key(""));
+            await(cluster, move(cluster, Integer.toString(SLOT), to, ""), "done");
+            assertThat(target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
+                    .isEqualTo(others + 1000);
+            assertThat(source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
+                    .isEqualTo(0L);
+            target.command("EVAL", each.formatted("redis.call('DEL', name)"), "1", key(""));
+        }
+        assertThat(cluster.agents().names())
+                .allMatch(name -> cluster.agent(name).isAlive());
+    }
+
     private static void forMany(RedisProbe node, String script, int many) {
         for (int i = 0; i < many; i += 10_000) {
             node.command("EVAL", script, "1", key(""), Integer.toString(i), Integer.toString(i + 9_999));
