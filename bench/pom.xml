@@ -13,6 +13,7 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
+    <it.forks>2</it.forks>
     <rehearsal.skip>false</rehearsal.skip>
   </properties>
 
