@@ -51,7 +51,8 @@
     <!-- With its own limits for inlining it takes two fifths of their processor time. -->
     <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
     <tests.stacks/>
-    <tests.jvm>${tests.compiler} ${tests.stacks} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
+    <tests.common-pool/>
+    <tests.jvm>${tests.compiler} ${tests.stacks} ${tests.common-pool} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -636,6 +637,16 @@
       </activation>
       <properties>
         <tests.stacks>-XX:StackShadowPages=10</tests.stacks>
+      </properties>
+    </profile>
+    <!-- Tests wait in CompletableFuture.runAsync. On two cores earlier JDKs give each such task a thread; these have one for all, and for the answers of HttpClient. -->
+    <profile>
+      <id>common-pool</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <tests.common-pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8</tests.common-pool>
       </properties>
     </profile>
     <!-- Tests of the whole, for a quiet machine: with 1 s leases two busy cores still cause errors now and then while pods are rolled. -->

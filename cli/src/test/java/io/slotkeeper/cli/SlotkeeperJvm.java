@@ -93,6 +93,7 @@ public final class SlotkeeperJvm {
     private static List<String> java(List<String> options) {
         List<String> command = JavaCommand.begin();
         command.addAll(OPTIONS);
+        command.addAll(JavaCommand.withoutWarnings());
         command.addAll(FEW_PARTITIONS);
         command.addAll(options);
         return command;

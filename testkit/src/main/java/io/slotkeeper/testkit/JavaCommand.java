@@ -7,7 +7,22 @@ import java.util.List;
 
 /** Command lines of further JVMs. They inherit options from this one: a JVM refuses to start with some that are not for its machine. */
 public final class JavaCommand {
+    private static final int NATIVE_ACCESS_SINCE = 22;
+    private static final int UNSAFE_WARNING_SINCE = 23;
+
     private JavaCommand() {}
+
+    /** What keeps this Java from warning of the libraries of servers, as in the launcher; older ones refuse these options. */
+    public static List<String> withoutWarnings() {
+        List<String> options = new ArrayList<>();
+        if (Runtime.version().feature() >= NATIVE_ACCESS_SINCE) {
+            options.add("--enable-native-access=ALL-UNNAMED");
+        }
+        if (Runtime.version().feature() >= UNSAFE_WARNING_SINCE) {
+            options.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        return options;
+    }
 
     /** This Java with the same room below its stacks, which decides the speed of its interpreter; the caller adds to the list. */
     public static List<String> begin() {

@@ -1,6 +1,7 @@
 package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.cli.ServerClassPath;
+import io.slotkeeper.testkit.JavaCommand;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.File;
 import java.io.IOException;
@@ -25,8 +26,6 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
 
     private static final int STOP_SECONDS = 8;
     private static final int LOG_LINES = 12;
-    private static final int NATIVE_ACCESS_SINCE = 22;
-    private static final int UNSAFE_WARNING_SINCE = 23;
 
     /**
      * Starts {@code slotkeeper args…}.
@@ -104,12 +103,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
                 "--add-opens=java.management/sun.management=ALL-UNNAMED",
                 "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED"));
-        if (Runtime.version().feature() >= NATIVE_ACCESS_SINCE) {
-            options.add("--enable-native-access=ALL-UNNAMED");
-        }
-        if (Runtime.version().feature() >= UNSAFE_WARNING_SINCE) {
-            options.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        options.addAll(JavaCommand.withoutWarnings());
         return options;
     }
 
