@@ -225,7 +225,7 @@ class MovingKeysIT {
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** Fields of 1 KiB. */
+    /** Fields of 1 KiB. Keys are weighed on a replica, so that has to have them. */
     private static void fillHash(SystemCluster cluster, String shard) {
         try (RedisProbe source = primary(cluster, shard)) {
             String value = "x".repeat(1000);
@@ -238,6 +238,7 @@ class MovingKeysIT {
                 source.command(words.toArray(String[]::new));
             }
         }
+        cluster.awaitReplicated(shard);
     }
 
     /** For good: not even a start of the source from an older dump brings back what was deleted since. */

@@ -29,6 +29,7 @@ class SharedCluster implements ParameterResolver, BeforeEachCallback, TestExecut
             if (cluster != null) {
                 try {
                     cluster.heal();
+                    cluster.shards().forEach(cluster::awaitReplicated);
                 } catch (AssertionError | RuntimeException e) {
                     System.out.println("The shared cluster did not recover and is replaced: " + e);
                     LogTails.print(cluster.logs());

@@ -256,6 +256,20 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         });
     }
 
+    /** Waits until the replicas of a shard have all that its primary has now. A link that is up does not say so. */
+    void awaitReplicated(String shard) {
+        long written = offset(primary(shard));
+        Await.asserted(SOON, () -> assertThat(replicas(shard))
+                .as("replicas of %s at offset %d", shard, written)
+                .allMatch(replica -> offset(replica) >= written));
+    }
+
+    private long offset(String agent) {
+        try (RedisProbe probe = probe(agent)) {
+            return probe.role().offset();
+        }
+    }
+
     /** As a supervisor does, again and again: an agent kills a node whose fence is not confirmed in time, even one that has just started. */
     private void startMissing() {
         agents.startMissing();
