@@ -20,6 +20,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A takeover of Valkey 9 deletes the keys of slots that it takes for another's, and then counts as a write. Node 3 follows node 1. */
 class ValkeyTakeoverIT {
@@ -82,13 +84,17 @@ class ValkeyTakeoverIT {
     }
 
     /** Their source has yet to give them away, and deletes its own keys when it hears of a claim. */
-    @Test
-    void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim() {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"the log has given them to its shard, 100-16383", "their keys come one by one, 0-16383"})
+    void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim(String when, String ofOthers) {
         SlotSet window = SlotSet.parse("0-99");
         List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, window, harness.id(0)));
+        try (RedisProbe source = probe(0)) {
+            source.command("SET", KEY + "left", "behind");
+        }
 
         promote(new Order.Promote(
-                SlotSet.empty(), SlotSet.all().minus(window), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+                SlotSet.empty(), SlotSet.parse(ofOthers), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
 
         assertThat(harness.view(3).keys()).isEqualTo(1);
         assertThat(harness.view(3).slots()).isEqualTo(SlotSet.empty());
@@ -99,6 +105,7 @@ class ValkeyTakeoverIT {
         }
         harness.done(0, new Order.Report());
         assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
+        assertThat(harness.view(0).keys()).isEqualTo(1);
     }
 
     @Test

@@ -77,14 +77,17 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     public Future<Outcome> handle(Order.Promote order, Permit permit) {
         return unheard(order)
                 .compose(unheard -> unheard.isEmpty()
-                        ? (node.isViewFresh()
-                                                && slotsOf(takeover(order), Takeover::added)
-                                                        .isEmpty()
-                                        ? Future.succeededFuture()
-                                        : node.refresh())
-                                .compose(read -> promote(order, permit))
+                        ? refreshFor(order).compose(read -> promote(order, permit))
                         : Future.succeededFuture(Outcome.failed(
                                 "the node has not heard yet that slots " + unheard + " belong to another shard")));
+    }
+
+    /** Most promotions save the round trip. What the node has said of slots and their marks may be a second old. */
+    private Future<Void> refreshFor(Order.Promote order) {
+        boolean known = node.isViewFresh()
+                && order.marks().isEmpty()
+                && slotsOf(takeover(order), Takeover::added).isEmpty();
+        return known ? Future.succeededFuture() : node.refresh();
     }
 
     private Future<Outcome> promote(Order.Promote order, Permit permit) {
@@ -233,7 +236,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      * them, and Valkey 9 ends by a failed assertion when a primary with replicas is told of slots within a transaction.
      */
     private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
-        List<Request> requests = TakeoverCommands.around(takeover, slots, mayBeValkey());
+        List<Request> requests = TakeoverCommands.around(takeover, slots, node);
         slots.map(Takeover::marks).orElse(order.marks()).forEach(mark -> mark.slots().stream()
                 .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
         order.formers().stream()

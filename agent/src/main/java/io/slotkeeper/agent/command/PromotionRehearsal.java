@@ -77,6 +77,11 @@ final class PromotionRehearsal {
         }
 
         @Override
+        public boolean announcesAfterTransaction() {
+            return node.announcesAfterTransaction();
+        }
+
+        @Override
         public Future<Void> refresh() {
             return node.refresh();
         }

@@ -1,7 +1,9 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotCommands;
 import io.slotkeeper.core.decide.Takeover;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.redis.client.Request;
 import java.util.ArrayList;
@@ -17,18 +19,28 @@ final class TakeoverCommands {
     private TakeoverCommands() {}
 
     /** A list to which more may be added; {@code slots} is empty for a node that is no replica. */
-    static List<Request> around(Request takeover, Optional<Takeover> slots, boolean valkey) {
+    static List<Request> around(Request takeover, Optional<Takeover> slots, WatchedNode node) {
         List<Request> requests = new ArrayList<>();
         if (slots.isEmpty()) {
             requests.add(takeover);
             return requests;
         }
-        // Also those that it was seen to import: their marks may have gone since.
-        SlotSet lent = valkey ? slots.get().awaited() : SlotSet.empty();
-        requests.addAll(SlotCommands.inParts("DELSLOTS", slots.get().disowned().union(lent)));
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", slots.get().added().union(lent)));
-        requests.add(valkey ? requests.size() : 0, takeover);
+        Optional<NodeView> valkey = node.state().view().filter(NodeView::mayBeValkey);
+        SlotSet lent = valkey.map(view -> lent(slots.get(), view, node.announcesAfterTransaction()))
+                .orElse(SlotSet.empty());
+        // One by one: a slot that has no owner fails its whole command, and the loan must end whatever gossip has
+        // changed.
+        lent.stream().mapToObj(SlotCommands::disown).forEach(requests::add);
+        requests.addAll(SlotCommands.inParts("ADDSLOTS", lent));
+        requests.addAll(SlotCommands.inParts("DELSLOTS", slots.get().disowned()));
+        requests.addAll(SlotCommands.inParts("ADDSLOTS", slots.get().added()));
+        requests.add(valkey.isPresent() ? requests.size() : 0, takeover);
         requests.addAll(SlotCommands.inParts("DELSLOTS", lent));
         return requests;
+    }
+
+    /** The awaited ones also when it was seen to import them: their marks may have gone since. */
+    private static SlotSet lent(Takeover slots, NodeView view, boolean unheard) {
+        return unheard ? slots.awaited().union(slots.unmarked(view.looseEnds().open())) : slots.awaited();
     }
 }

@@ -130,6 +130,12 @@ public final class NodeProbe {
         return config.noFailover();
     }
 
+    /** Seen with Valkey 9.0 and 9.1. */
+    boolean announcesAfterTransaction() {
+        return server.isValkey()
+                && ServerVersion.parse(server.text("valkey_version")).atLeast(9, 0);
+    }
+
     /** What the node said of its process on this connection. */
     Optional<NodeProcess.Introduction> introduction() {
         return introduced && server.has("run_id")

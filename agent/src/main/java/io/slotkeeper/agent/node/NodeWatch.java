@@ -159,6 +159,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
+    public boolean announcesAfterTransaction() {
+        return probe.announcesAfterTransaction();
+    }
+
+    @Override
     public Optional<ClusterNodesReply> clusterNodes() {
         return probe.nodes();
     }

@@ -16,6 +16,9 @@ public interface WatchedNode extends NodeCommands {
     /** Whether the node's last answer said all; otherwise it was loading or busy, and the view is older. */
     boolean isViewFresh();
 
+    /** Whether the server is known to tell other nodes of a takeover only when the transaction around it is over. */
+    boolean announcesAfterTransaction();
+
     /** Asks the node everything now. Fails with {@link NodeLostException}. */
     Future<Void> refresh();
 

@@ -51,6 +51,11 @@ public final class SlotCommands {
         return setSlot(slot, "STABLE");
     }
 
+    /** What makes a slot nobody's for this node alone; its keys stay. */
+    public static Request disown(int slot) {
+        return about("DELSLOTS", slot);
+    }
+
     /** What makes a node tell its slots to all others that it knows, at once: a handshake carries them. */
     public static List<Request> meetAll(ClusterNodesReply nodes, NodeId teller) {
         return others(nodes, teller).stream().map(SlotCommands::meet).toList();

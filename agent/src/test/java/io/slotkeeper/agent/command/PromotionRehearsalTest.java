@@ -48,6 +48,11 @@ class PromotionRehearsalTest {
         }
 
         @Override
+        public boolean announcesAfterTransaction() {
+            return false;
+        }
+
+        @Override
         public Future<Void> refresh() {
             return Future.succeededFuture();
         }

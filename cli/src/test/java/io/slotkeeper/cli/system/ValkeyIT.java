@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 /** What only Valkey does with the marks of slots: it takes such slots by itself, and its replicas have marks too. */
 class ValkeyIT {
     private static final int SLOT_OF_TARGET = 16_000;
+    private static final String TAG = "{" + HashTags.forSlot(7) + "}";
+    private static final int KEYS = 100;
 
     static RedisBinary valkeyOrSkip() {
         Optional<RedisBinary> valkey = RedisBinary.find(RedisBinary::isValkey);
@@ -40,9 +42,7 @@ class ValkeyIT {
             cluster.server(former).kill9();
             Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
             cluster.agent(former).kill9();
-            assertThat(cluster.cli("operations", Long.toString(id), "--throttle", "0")
-                            .code())
-                    .isZero();
+            liftThrottle(cluster, id);
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(waitsOrHasEnded(cluster, id))
                     .isTrue());
@@ -69,31 +69,74 @@ class ValkeyIT {
         try (SystemCluster cluster = SystemCluster.start(options);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
-            String fill = "for i = 1, 100 do redis.call('SET', KEYS[1] .. i, i) end";
-            Await.asserted(
-                    SystemCluster.SOON, () -> source.command("EVAL", fill, "1", "{" + HashTags.forSlot(7) + "}"));
+            fill(source);
             target.command("ACL", "SETUSER", "tester", "on", "nopass", "+@all");
             target.command("AUTH", "tester", "any");
-            Rest.Answer begun = cluster.rest()
-                    .post("/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"s2\",\"keysPerSecond\":1}");
-            long id = begun.body().path("id").asLong();
-            Await.until(SystemCluster.SOON, () -> "the first copy of " + begun, () -> target.dbSize() > 0);
+            long id = moveSlowly(cluster);
+            Await.until(SystemCluster.SOON, () -> "the first copy", () -> target.dbSize() > 0);
             // No signal meets that moment, so the target refuses every way to take the slot.
             target.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
-            assertThat(cluster.cli("operations", Long.toString(id), "--throttle", "0")
-                            .code())
-                    .isZero();
+            liftThrottle(cluster, id);
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", 7));
             Await.asserted(SystemCluster.SOON, () -> target.command("CLUSTER", "SETSLOT", "7", "STABLE"));
 
             cluster.server(cluster.primary("s2")).kill9();
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.rest().get("/v1/operations/" + id).toString())
-                    .contains("\"state\":\"done\""));
-            try (RedisProbe successor = cluster.probe(cluster.primary("s2"))) {
-                assertThat(successor.dbSize()).isEqualTo(100);
-            }
+            assertAllKeysArrive(cluster, id);
+        }
+    }
+
+    /** Somebody has begun by hand, so keys leave the source one by one. The target's replica has no mark here either. */
+    @Test
+    void aTargetThatDiesWhileKeysComeOneByOneCostsNoKey() {
+        SystemOptions options = SystemOptions.of("valkey-by-hand", 2, 1)
+                .withBinary(valkeyOrSkip())
+                .inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options);
+                RedisProbe source = cluster.probe(cluster.primary("s1"));
+                RedisProbe target = cluster.probe(cluster.primary("s2"))) {
+            String former = cluster.primary("s2");
+            String port = Integer.toString(cluster.server(former).port());
+            fill(source);
+            Await.asserted(SystemCluster.SOON, () -> {
+                target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", source.nodeId());
+                source.command("CLUSTER", "SETSLOT", "7", "MIGRATING", target.nodeId());
+                source.command("MIGRATE", "127.0.0.1", port, TAG + 1, "0", "1000", "REPLACE");
+            });
+            long id = moveSlowly(cluster);
+            Await.until(SystemCluster.SOON, () -> "a second key", () -> target.dbSize() > 1);
+            Await.asserted(SystemCluster.SOON, () -> target.command("CLUSTER", "SETSLOT", "7", "STABLE"));
+
+            cluster.server(former).kill9();
+
+            Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
+            cluster.server(former).start();
+            liftThrottle(cluster, id);
+            assertAllKeysArrive(cluster, id);
+        }
+    }
+
+    private static void fill(RedisProbe source) {
+        String script = "for i = 1, ARGV[1] do redis.call('SET', KEYS[1] .. i, i) end";
+        Await.asserted(SystemCluster.SOON, () -> source.command("EVAL", script, "1", TAG, Integer.toString(KEYS)));
+    }
+
+    private static long moveSlowly(SystemCluster cluster) {
+        Rest.Answer begun = cluster.rest()
+                .post("/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"s2\",\"keysPerSecond\":1}");
+        assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
+        return begun.body().path("id").asLong();
+    }
+
+    private static void liftThrottle(SystemCluster cluster, long id) {
+        CommandResult lifted = cluster.cli("operations", Long.toString(id), "--throttle", "0");
+        assertThat(lifted.code()).as(lifted.toString()).isZero();
+    }
+
+    private static void assertAllKeysArrive(SystemCluster cluster, long id) {
+        MigrationIT.awaitDone(cluster, id);
+        try (RedisProbe successor = cluster.probe(cluster.primary("s2"))) {
+            assertThat(successor.dbSize()).isEqualTo(KEYS);
         }
     }
 

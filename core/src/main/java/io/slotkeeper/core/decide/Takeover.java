@@ -56,6 +56,16 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
         return own.intersect(claimed()).minus(brought()).minus(added());
     }
 
+    /**
+     * Slots that it is to import and has no marks of. It may hold the only copies of keys that have come one by one, while their source has
+     * all others: nobody must hear of a claim to them.
+     *
+     * @param open the slots that it has marked
+     */
+    public SlotSet unmarked(SlotSet open) {
+        return marked(SlotMark.Kind.IMPORTING).minus(open).minus(brought()).minus(added());
+    }
+
     /** Those of the order; but it does not import what it owns. */
     public List<SlotMark> marks() {
         List<SlotMark> marks = new ArrayList<>();

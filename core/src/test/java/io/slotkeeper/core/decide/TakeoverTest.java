@@ -71,21 +71,39 @@ class TakeoverTest {
             """)
     void slotsOnTheirWay(
             String name, SlotMark.Kind kind, String window, String primary, String added, String awaited, int marks) {
-        SlotMark mark = new SlotMark(kind, slots(window), new NodeId("a".repeat(40)));
-        Order.Promote order = new Order.Promote(
-                ORDER.slots(), ORDER.others(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
-        SlotSet own = slots(primary);
-
-        Takeover takeover = new Takeover(
-                order,
-                Optional.of(own),
-                SlotSet.empty(),
-                List.of(own, slots("0-199").minus(own)));
+        Takeover takeover = marking(kind, window, primary);
 
         assertThat(takeover.added()).isEqualTo(slots(added));
         assertThat(takeover.awaited()).isEqualTo(slots(awaited));
         assertThat(takeover.marks()).hasSize(marks);
         assertThat(takeover.isInVain()).isFalse();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                       | mark      | primary | open    | unmarked
+            it has missed the marks      | IMPORTING | 0-99    | -       | 100-149
+            it has some                  | IMPORTING | 0-99    | 100-119 | 120-149
+            it has all                   | IMPORTING | 0-99    | 100-149 | -
+            the takeover brings some     | IMPORTING | 0-119   | -       | 120-149
+            its shard has given them off | NODE      | 0-99    | -       | -
+            """)
+    void slotsWhoseKeysComeOneByOne(String name, SlotMark.Kind kind, String primary, String open, String unmarked) {
+        Takeover takeover = marking(kind, "100-149", primary);
+
+        assertThat(takeover.unmarked(slots(open))).isEqualTo(slots(unmarked));
+    }
+
+    private static Takeover marking(SlotMark.Kind kind, String window, String primary) {
+        SlotMark mark = new SlotMark(kind, slots(window), new NodeId("a".repeat(40)));
+        Order.Promote order = new Order.Promote(
+                ORDER.slots(), ORDER.others(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
+        SlotSet own = slots(primary);
+        return new Takeover(
+                order,
+                Optional.of(own),
+                SlotSet.empty(),
+                List.of(own, slots("0-199").minus(own)));
     }
 
     private static SlotSet slots(String text) {
