@@ -1,9 +1,11 @@
 package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.HostAndPort;
 
 /** Slots that somebody moves or opens by hand go where the slot map has them, with their keys. */
 @OnSharedCluster
@@ -50,51 +51,63 @@ class ForeignChangeIT {
         long before = lastOperation(cluster);
         try (SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(slot), 20, 2);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
-                RedisProbe target = cluster.probe(cluster.primary("s2"))) {
-            String number = Integer.toString(slot);
-            List<String> all = keys(source, number, 1000);
-            target.command("CLUSTER", "SETSLOT", number, "IMPORTING", source.nodeId());
-            source.command("CLUSTER", "SETSLOT", number, "MIGRATING", target.nodeId());
-            migrate(source, cluster.server(cluster.primary("s2")).address(), keys(source, number, 7));
+                RedisProbe target = cluster.probe(cluster.primary("s2"));
+                ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            List<String> all = ByHand.keys(source, slot, 1000);
+            tool.begin(slot, 7);
             awaitReverts(cluster, before, 2);
-            assertThat(keys(target, number, 1000)).isEmpty();
-            assertThat(keys(source, number, 1000)).containsExactlyInAnyOrderElementsOf(all);
+            assertThat(ByHand.keys(target, slot, 1000)).isEmpty();
+            assertThat(ByHand.keys(source, slot, 1000)).containsExactlyInAnyOrderElementsOf(all);
             assertThat(data.differences()).isEmpty();
         }
         assertThat(cluster.owns("s1", slot)).isTrue();
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** What a resharding tool does, one slot after the other. */
-    private static void moveByHand(SystemCluster cluster, List<Integer> slots) {
-        HostAndPort to = cluster.server(cluster.primary("s2")).address();
-        try (RedisProbe source = cluster.probe(cluster.primary("s1"));
-                RedisProbe target = cluster.probe(cluster.primary("s2"))) {
-            for (int slot : slots) {
-                String number = Integer.toString(slot);
-                target.command("CLUSTER", "SETSLOT", number, "IMPORTING", source.nodeId());
-                source.command("CLUSTER", "SETSLOT", number, "MIGRATING", target.nodeId());
-                for (List<String> keys = keys(source, number, 10); !keys.isEmpty(); keys = keys(source, number, 10)) {
-                    migrate(source, to, keys);
-                }
-                target.command("CLUSTER", "SETSLOT", number, "NODE", target.nodeId());
-                source.command("CLUSTER", "SETSLOT", number, "NODE", target.nodeId());
+    /** A replica of Redis has no marks: with both primaries gone, nobody would know where the moved keys are. */
+    @Test
+    void aSlotWhoseMoveWasBegunByHandOutlivesBothPrimaries(SystemCluster cluster) {
+        int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
+        long before = lastOperation(cluster);
+        try (SlotData data = new SlotData(cluster.addresses()).fill("p", List.of(slot), 20, 3)) {
+            assertThat(cluster.cli("pause").code()).isZero();
+            try (ByHand tool = new ByHand(cluster, "s1", "s2")) {
+                tool.begin(slot, 7);
+                Promote.bySwitchover(cluster.rest(), "s1");
+                Promote.bySwitchover(cluster.rest(), "s2");
+            } finally {
+                assertThat(cluster.cli("resume").code()).isZero();
             }
+            awaitReverts(cluster, before, 2);
+            assertThat(data.differencesAt(cluster.addresses())).isEmpty();
+        }
+        assertThat(cluster.owns("s1", slot)).isTrue();
+    }
+
+    /** A promotion by hand leaves the target so. */
+    @Test
+    void keysThatRedis8HidesAtATargetWithoutItsMarkComeBack() {
+        Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
+        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        SystemOptions options = SystemOptions.of("hidden", 2, 0)
+                .withBinary(hiding.orElseThrow())
+                .inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options);
+                SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(7), 20, 4);
+                RedisProbe target = cluster.probe(cluster.primary("s2"));
+                ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            tool.begin(7, 5);
+            target.command("CLUSTER", "SETSLOT", "7", "STABLE");
+
+            awaitReverts(cluster, 0, 2);
+            assertThat(data.differences()).isEmpty();
         }
     }
 
-    private static void migrate(RedisProbe source, HostAndPort to, List<String> keys) {
-        List<String> words = new ArrayList<>(
-                List.of("MIGRATE", to.getHost(), Integer.toString(to.getPort()), "", "0", "5000", "KEYS"));
-        words.addAll(keys);
-        assertThat(source.command(words.toArray(String[]::new))).isEqualTo("OK");
-    }
-
-    private static List<String> keys(RedisProbe probe, String slot, int most) {
-        List<String> keys = new ArrayList<>();
-        ((List<?>) probe.command("CLUSTER", "GETKEYSINSLOT", slot, Integer.toString(most)))
-                .forEach(key -> keys.add((String) key));
-        return keys;
+    private static void moveByHand(SystemCluster cluster, List<Integer> slots) {
+        try (ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            slots.forEach(tool::move);
+        }
     }
 
     private static long lastOperation(SystemCluster cluster) {

@@ -8,7 +8,9 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,39 +34,82 @@ class MoveStormIT {
         SWITCHOVER
     }
 
+    /** How the move begins that a fault meets. */
+    private enum Start {
+        ORDERED,
+        /** A tool has given up in the middle of some slots, and the move is ordered to finish them. */
+        AFTER_A_TOOL,
+        /** The same, but the fault comes before the order. */
+        BY_A_TOOL
+    }
+
     private final Random random = new Random();
 
     @Test
     void noKeyIsLost() {
         int rounds = Integer.getInteger(ROUNDS, 0);
         assumeTrue(rounds > 0, "a round takes a quarter of a minute; ask for some with -D" + ROUNDS);
+        assumeTrue(ClusterChecks.redisCliInstalled(), "no redis-cli here");
         List<Integer> everywhere =
                 IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
-        try (SystemCluster cluster =
-                        SystemCluster.start(SystemOptions.of("storm", 3, 1).withAgentsApart());
+        try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("storm", 3, 1)
+                        .withAgentsApart()
+                        .withCoordinatorFlags("--foreign-change=adopt"));
                 SlotData data = new SlotData(cluster.addresses())
                         .fill("stays", everywhere, 2, 1)
                         .fill("moves", MigrationIT.slots(), 5, 1)) {
             for (int round = 1; round <= rounds; round++) {
                 Pair pair = MigrationIT.pair(cluster);
-                long id = MigrationIT.move(cluster, pair.to(), 0);
-                pass(random.nextInt(600));
+                Start start = any(List.of(Start.values()));
                 Fault fault = any(List.of(Fault.values()));
                 String shard = any(List.of(pair.from(), pair.to()));
-                System.out.println("round " + round + ": " + fault + " in " + shard + " during " + pair);
+                System.out.println("round " + round + ": " + fault + " in " + shard + " during " + pair + ", " + start);
+                OptionalLong ordered = begin(cluster, start, pair);
 
                 strike(cluster, fault, shard);
 
                 cluster.heal();
+                if (ordered.isEmpty()) {
+                    // Before the order, which would find keys that are stranded at its target.
+                    assertAllThere(cluster, data);
+                }
+                long id = ordered.orElseGet(() -> order(cluster, pair));
                 Await.asserted(SystemCluster.START, () -> assertThat(
                                 cluster.rest().get("/v1/operations/" + id).toString())
                         .contains("\"state\":\"done\""));
-                // Nodes may not know each other for a minute.
-                Await.asserted(
-                        SystemCluster.SOON.multipliedBy(2), () -> assertThat(data.differencesAt(cluster.addresses()))
-                                .isEmpty());
+                assertAllThere(cluster, data);
             }
         }
+    }
+
+    /** Nodes may not know each other for a minute. */
+    private static void assertAllThere(SystemCluster cluster, SlotData data) {
+        Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> assertThat(data.differencesAt(cluster.addresses()))
+                .isEmpty());
+    }
+
+    /** Returns the operation, if there is one yet. */
+    private OptionalLong begin(SystemCluster cluster, Start start, Pair pair) {
+        if (start != Start.ORDERED) {
+            // A tool begins only where all nodes agree.
+            Await.asserted(SystemCluster.START, () -> ClusterChecks.assertCleanForRedisCli(cluster));
+            try (ByHand tool = new ByHand(cluster, pair.from(), pair.to())) {
+                MigrationIT.slots().stream().filter(slot -> slot % 50 == 1).forEach(slot -> tool.begin(slot, 2));
+            }
+            // What a tool has moved is lost with a target whose replica has not heard of it.
+            cluster.awaitReplicated(pair.from());
+            cluster.awaitReplicated(pair.to());
+        }
+        OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
+        pass(random.nextInt(600));
+        return ordered;
+    }
+
+    /** It is refused while the leader finishes a slot by itself. */
+    private static long order(SystemCluster cluster, Pair pair) {
+        AtomicLong id = new AtomicLong();
+        Await.asserted(SystemCluster.START, () -> id.set(MigrationIT.move(cluster, pair.to(), 0)));
+        return id.get();
     }
 
     private void strike(SystemCluster cluster, Fault fault, String shard) {

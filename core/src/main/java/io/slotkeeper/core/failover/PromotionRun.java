@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Carries out one open election of this leader. Everything that failovers and switchovers have in common. */
 abstract class PromotionRun {
@@ -184,17 +183,14 @@ abstract class PromotionRun {
 
     private List<SlotMark> marks() {
         SlotSet claimed = stillClaimed();
-        List<SlotMark> marks = OpenSlots.marksOf(context.state(), shard.id(), candidate.id()).stream()
-                .filter(mark ->
-                        !mark.slots().intersects(claimed) && !mark.slots().intersects(context.unmarkedSlots()))
-                .toList();
-        if (claimed.isEmpty()
-                || context.sight(candidate).view().filter(NodeView::mayBeValkey).isEmpty()) {
-            return marks;
+        List<SlotMark> marks = new ArrayList<>(OpenSlots.marksOf(context.state(), shard.id(), candidate.id()));
+        marks.removeIf(mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.unmarkedSlots()));
+        if (context.sight(candidate).view().filter(NodeView::mayBeValkey).isPresent()) {
+            // Valkey keeps the copies of these slots only while it imports them.
+            OpenSlots.importsOf(context.state(), claimed).forEach(marks::add);
         }
-        // Valkey keeps the copies of these slots only while it imports them.
-        return Stream.concat(marks.stream(), OpenSlots.importsOf(context.state(), claimed))
-                .toList();
+        marks.addAll(InheritedMarks.of(context, shard));
+        return marks;
     }
 
     /** One that is cut off or down comes back with what it claimed last. */

@@ -97,6 +97,11 @@ public record NodeView(
         return serverVersion.equals(VERSION_OF_VALKEY);
     }
 
+    /** From Redis 8 on, a node may count no key of a slot that it neither owns nor imports, though it has some. */
+    public boolean mayHideKeys() {
+        return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.");
+    }
+
     /** A primary that owns slots of a shard; any primary if the shard has none. */
     public boolean isPrimaryOf(SlotSet shard) {
         return role == NodeRole.PRIMARY && (shard.isEmpty() || slots.intersects(shard));

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
  * 3 close    if there are none: on the owner, which then answers for all its keys, and after that on the others
  *   keep     else: closed, those keys would read as missing. The slot stays open, and people are told
  *   finish   if another primary still holds as many keys of it at the next count, an operation finishes the move that was
- *            begun by hand; under {@link ForeignChangePolicy#REVERT} a second one then moves the slot back
+ *            begun by hand; under {@link ForeignChangePolicy#REVERT} a second one then moves the slot back. So it does
+ *            where the count says nothing: at a target that has lost its mark, and may hide the keys
  * </pre>
  *
  * A slot of an open migration belongs to its operation and is left alone, as is one that is open on a shard in a maintenance pause.
@@ -176,7 +177,7 @@ public final class OrphanSlots {
             send(begun, other, new SlotOrder.CountKeys(slot(begun)), outcome -> {
                 begun.open--;
                 begun.keys = outcome.done() && begun.keys >= 0 ? begun.keys + outcome.offset() : -1;
-                if (outcome.offset() > 0) {
+                if (outcome.offset() > 0 || mayHideKeys(other, begun)) {
                     begun.holders.add(other);
                 }
                 if (begun.open == 0) {
@@ -186,12 +187,23 @@ public final class OrphanSlots {
         }
     }
 
+    private boolean mayHideKeys(Node node, Work work) {
+        NodeSight sight = context.sight(node);
+        boolean isTarget = mark(context.sight(work.owner.primary()), work.orphan.slot)
+                .flatMap(open -> context.state().map().shardOf(open.peer()))
+                .filter(shard -> shard.primary().equals(node))
+                .isPresent();
+        return isTarget
+                && mark(sight, work.orphan.slot).isEmpty()
+                && sight.view().filter(NodeView::mayHideKeys).isPresent();
+    }
+
     private void counted(Work counted) {
-        if (counted.keys == 0) {
+        if (counted.keys == 0 && counted.holders.isEmpty()) {
             close(counted);
             return;
         }
-        if (counted.keys > 0 && counted.keys == counted.orphan.toldKeys) {
+        if (counted.keys == 0 || counted.keys == counted.orphan.toldKeys) {
             finish(counted);
         } else if (counted.keys > 0) {
             counted.orphan.toldKeys = counted.keys;

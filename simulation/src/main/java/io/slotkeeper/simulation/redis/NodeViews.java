@@ -26,7 +26,8 @@ final class NodeViews {
     void release(Release release) {
         version = switch (release) {
             case REDIS_6_2, REDIS_7_0 -> VERSION_OF_REDIS;
-            case REDIS_7_2, REDIS_8 -> "7.2.11";
+            case REDIS_7_2 -> "7.2.11";
+            case REDIS_8 -> "8.8.0";
             case VALKEY -> NodeView.VERSION_OF_VALKEY;
         };
     }
