@@ -47,6 +47,7 @@ import io.slotkeeper.core.repair.OrphanSlots;
 import io.slotkeeper.core.repair.OutdatedCopies;
 import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.ReplicaMarks;
+import io.slotkeeper.core.repair.StaleImports;
 import io.slotkeeper.core.repair.StaleSlotViews;
 import io.slotkeeper.core.repair.WatchedRepairs;
 import io.slotkeeper.core.request.CustodyRequest;
@@ -82,6 +83,7 @@ final class Leadership {
     private final OutdatedCopies outdatedCopies;
     private final OrphanSlots orphanSlots;
     private final ReplicaMarks replicaMarks;
+    private final StaleImports staleImports;
     private final ForeignChanges foreignChanges;
     private final StaleSlotViews staleSlotViews;
     private final Migrations migrations;
@@ -118,6 +120,7 @@ final class Leadership {
         outdatedCopies = new OutdatedCopies(context, leases);
         orphanSlots = new OrphanSlots(context);
         replicaMarks = new ReplicaMarks(context);
+        staleImports = new StaleImports(context);
         foreignChanges = new ForeignChanges(context);
         staleSlotViews = new StaleSlotViews(context, leases);
         migrations = new Migrations(context, leases);
@@ -185,6 +188,7 @@ final class Leadership {
             retiredNodes.tick();
             // It only watches during a pause.
             outdatedCopies.tick();
+            staleImports.tick();
         }
         if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();

@@ -101,6 +101,24 @@ class ReconcileScenarioTest {
         assertThat(marksAfterACrash(cluster, "s1")).isEmpty();
     }
 
+    @ParameterizedTest(name = "{0}, crash in {1}")
+    @CsvSource({"VALKEY, s1, true", "VALKEY, s3, false", "REDIS_7_2, s1, false"})
+    void valkeyImportsNothingFromAFormerPrimary(Release release, String failing, boolean ended) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.redis().release(release);
+        FakeAgent target = cluster.primaryOf("s2");
+        cluster.openSlot(7, cluster.primaryOf("s1"), target, 3);
+        cluster.crash(cluster.primaryOf(failing));
+
+        cluster.run(1000);
+
+        Order end = new SlotOrder.SetSlots(
+                List.of(new SlotMark(SlotMark.Kind.STABLE, SlotSet.parse("7"), target.node().id)));
+        assertThat(cluster.sent(SlotOrder.SetSlots.class).stream()
+                        .map(send -> send.command().order()))
+                .isEqualTo(ended ? List.of(end) : List.of());
+    }
+
     private static List<SlotMark> marksAfterACrash(StagedCluster cluster, String shard) {
         cluster.run(1200);
         cluster.crash(cluster.primaryOf(shard));
