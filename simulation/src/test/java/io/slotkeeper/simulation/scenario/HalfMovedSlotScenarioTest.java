@@ -1,0 +1,95 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.Release;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A primary fails while a slot is open that somebody has begun to move by hand. */
+class HalfMovedSlotScenarioTest {
+
+    @ParameterizedTest(name = "{0} fails, {1} had a mark")
+    @CsvSource({
+        "s1, both, MIGRATING, s2",
+        "s1, s1, MIGRATING, s2",
+        "s1, s2, MIGRATING, s2",
+        "s2, both, IMPORTING, s1",
+        "s2, s1, IMPORTING, s1",
+        "s2, s2, IMPORTING, s1"
+    })
+    void aNewPrimaryInheritsASlotThatIsOpenedByHand(String failing, String marked, SlotMark.Kind kind, String peer) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
+        if (!marked.equals("both")) {
+            cluster.primaryOf(marked.equals("s1") ? "s2" : "s1").node().openSlots = List.of();
+        }
+
+        assertThat(marksAfterACrash(cluster, failing))
+                .containsExactly(new SlotMark(
+                        kind, SlotSet.parse("7"), cluster.primaryOf(peer).node().id));
+    }
+
+    @Test
+    void aNewPrimaryInheritsNoSlotThatIsOpenBetweenOthers() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
+
+        assertThat(marksAfterACrash(cluster, "s3")).isEmpty();
+    }
+
+    @Test
+    void aNewPrimaryInheritsNoMarkThatAnOldDumpHasBrought() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        assertThat(cluster.runUntil(cluster::isReady, 5000)).isTrue();
+        FakeAgent owner = cluster.primaryOf("s1");
+        FakeAgent restarted = cluster.primaryOf("s2");
+        cluster.openSlot(7, owner, restarted, 3);
+        owner.node().openSlots = List.of();
+        restarted.node().syncHeld = true;
+        restarted.node().elected = false;
+        for (int i = 0; i < 20; i++) {
+            restarted.next(OrderType.ALLOW_SYNC, Reaction.FAIL);
+        }
+
+        assertThat(marksAfterACrash(cluster, "s1")).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}, crash in {1}")
+    @CsvSource({"VALKEY, s1, true", "VALKEY, s3, false", "REDIS_7_2, s1, false"})
+    void valkeyImportsNothingFromAFormerPrimary(Release release, String failing, boolean ended) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.redis().release(release);
+        FakeAgent target = cluster.primaryOf("s2");
+        cluster.openSlot(7, cluster.primaryOf("s1"), target, 3);
+        cluster.crash(cluster.primaryOf(failing));
+
+        cluster.run(1000);
+
+        Order end = new SlotOrder.SetSlots(
+                List.of(new SlotMark(SlotMark.Kind.STABLE, SlotSet.parse("7"), target.node().id)));
+        assertThat(cluster.sent(SlotOrder.SetSlots.class).stream()
+                        .map(send -> send.command().order()))
+                .isEqualTo(ended ? List.of(end) : List.of());
+    }
+
+    private static List<SlotMark> marksAfterACrash(StagedCluster cluster, String shard) {
+        cluster.run(1200);
+        cluster.crash(cluster.primaryOf(shard));
+        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 5000))
+                .isTrue();
+        return ((Order.Promote)
+                        cluster.sent(Order.Promote.class).get(0).command().order())
+                .marks();
+    }
+}
