@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Nodes that this leader has had forgotten within the last minute. From Redis 7.2 on all nodes forget such a one again and again for so long,
- * and with it its slots and the marks that name it. No report tells that: right after an introduction all looks well. Soft state of one leader.
+ * and with it its slots and the marks that name it. Right after an introduction all looks well. Of other bans a leader knows
+ * only the {@link ForgottenOwners}. Soft state of one leader.
  */
 public final class Bans {
     /** Servers count the minute in whole seconds, and each that passes a ban on may round it up. */
@@ -20,8 +21,7 @@ public final class Bans {
     /** A node has forgotten others. */
     void forgot(NodeView node, Stream<NodeId> others, Moment now) {
         sinceNanos.values().removeIf(since -> now.millisSince(since) >= MILLIS);
-        String version = node.serverVersion();
-        if (!version.startsWith("6.") && !version.startsWith("7.0.")) {
+        if (node.spreadsBans()) {
             others.forEach(other -> sinceNanos.put(other, now.nanos()));
         }
     }

@@ -37,7 +37,8 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final ControlOptions options;
     private final FailureDetector detector;
     private final AgentNews news;
-    private final ConfigEpochs configEpochs = new ConfigEpochs();
+    private final ForgottenOwners forgottenOwners = new ForgottenOwners();
+    private final ConfigEpochs configEpochs = new ConfigEpochs(forgottenOwners);
     private final Bans bans = new Bans();
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
@@ -97,9 +98,20 @@ public abstract sealed class ClusterModel permits LoopContext {
         return bans;
     }
 
+    /** Looks anew at what the nodes of a shard claim, and whom they know. */
+    public void noteClaims(ShardView view) {
+        forgottenOwners.note(view, state.map().nodeCount(), now);
+        configEpochs.note(view, now);
+    }
+
+    /** Concludes from that which primaries the others have forgotten, see {@link ForgottenOwners}. */
+    public void findForgottenOwners() {
+        forgottenOwners.find(this);
+    }
+
     /** Whether the other nodes keep forgetting it, see {@link Bans}. */
     public boolean isBanned(Node node) {
-        return bans.isBanned(node.id(), now);
+        return bans.isBanned(node.id(), now) || forgottenOwners.contains(node.id());
     }
 
     /** The replicated state that this coordinator last heard of. */

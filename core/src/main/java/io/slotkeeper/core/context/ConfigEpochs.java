@@ -26,6 +26,7 @@ import java.util.TreeSet;
  *                                                                                       the next epoch, and may win with that
  * slots come from a shard of which such a node claims them with the same epoch or a       it would take them from their new owner
  * higher one
+ * a primary that has forgotten it has the same epoch or a higher one                    see {@link ForgottenOwners}
  * </pre>
  *
  * Two primaries that serve and have one epoch settle that between them, with the next message.
@@ -59,6 +60,7 @@ public final class ConfigEpochs {
     private final Set<NodeId> ordered = new HashSet<>();
 
     private final LingeringClaims lingering = new LingeringClaims();
+    private final ForgottenOwners forgotten;
 
     private long highestClaim;
     private long highestClaimNanos;
@@ -69,6 +71,10 @@ public final class ConfigEpochs {
 
     private Optional<Turn> turn = Optional.empty();
 
+    ConfigEpochs(ForgottenOwners forgotten) {
+        this.forgotten = forgotten;
+    }
+
     /** Looks at the operations anew. */
     void note(Operations operations) {
         sources.clear();
@@ -78,7 +84,7 @@ public final class ConfigEpochs {
     }
 
     /** Looks at a shard anew. */
-    public void note(ShardView view, Moment now) {
+    void note(ShardView view, Moment now) {
         String shard = view.shard().id();
         Set<Long> idle = new Rivals(view).idleClaims();
         idle.forEach(claim -> noteClaim(claim, now));
@@ -147,6 +153,13 @@ public final class ConfigEpochs {
 
     /** The epoch that the shard's primary has to go beyond; empty when it need not, and while it does not serve. */
     public OptionalLong toPass(ShardView view) {
+        OptionalLong claim = claimToPass(view);
+        return claim.isPresent() || !view.primary().isUpAs(NodeRole.PRIMARY)
+                ? claim
+                : forgotten.epochToPass(view.primary().id(), epochOf(view));
+    }
+
+    private OptionalLong claimToPass(ShardView view) {
         OptionalLong claimed = new Rivals(view).epochToPass();
         OptionalLong rival = claimed.isPresent() ? claimed : lingering.toPass(view);
         if (rival.isPresent() || idleClaims.isEmpty() || !view.primary().isUpAs(NodeRole.PRIMARY)) {

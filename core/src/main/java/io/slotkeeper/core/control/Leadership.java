@@ -176,6 +176,7 @@ final class Leadership {
 
     private void look() {
         formation.planWhenGathered();
+        context.findForgottenOwners();
         context.state().map().shards().forEach(this::attendTo);
         migrations.attend();
         operations.tick();

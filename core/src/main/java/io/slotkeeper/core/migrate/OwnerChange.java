@@ -16,7 +16,10 @@ final class OwnerChange {
             return Optional.of(
                     "shard " + to.id() + " deletes outdated keys of the slots first, which it does not during a pause");
         }
-        return Stream.of(from.primary(), to.primary())
+        // Also one of a third shard: the target would take a higher config epoch than it has.
+        return port.state().map().shards().stream()
+                .filter(shard -> !shard.slots().isEmpty() || shard.id().equals(to.id()))
+                .map(Shard::primary)
                 .filter(port::isBanned)
                 .findFirst()
                 .map(primary -> "the other nodes keep forgetting " + primary.label() + " for up to a minute")

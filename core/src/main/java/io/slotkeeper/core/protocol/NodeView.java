@@ -97,6 +97,11 @@ public record NodeView(
         return serverVersion.equals(VERSION_OF_VALKEY);
     }
 
+    /** From Redis 7.2 on, a node that forgets another has all do so, again and again for a minute. */
+    public boolean spreadsBans() {
+        return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.0.");
+    }
+
     /** From Redis 8 on, a node may count no key of a slot that it neither owns nor imports, though it has some. */
     public boolean mayHideKeys() {
         return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.");

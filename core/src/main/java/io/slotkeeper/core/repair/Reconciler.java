@@ -110,7 +110,7 @@ public final class Reconciler {
                 || context.isProposing(ProposalSubject.shard(shard.id()));
         if (!electing) {
             ShardView view = context.view(shard);
-            context.configEpochs().note(view, context.now());
+            context.noteClaims(view);
             view.nodes().forEach(node -> {
                 if (node.isUp()) {
                     repair(view, node, paused);
@@ -246,7 +246,9 @@ public final class Reconciler {
             busyAgents.remove(node.agent());
             Map<RepairRule, Attempt> all =
                     attempts.computeIfAbsent(node.agent(), agent -> new EnumMap<>(RepairRule.class));
-            int count = all.containsKey(rule) ? all.get(rule).count + 1 : 1;
+            // An epoch that was taken has helped: the next one is for another claim.
+            boolean anew = !all.containsKey(rule) || (rule == RepairRule.BUMP_EPOCH && all.get(rule).done);
+            int count = anew ? 1 : all.get(rule).count + 1;
             Attempt attempt = new Attempt(rule, outcome.done(), context.now().nanos(), count);
             if (order instanceof Order.BumpEpoch bump) {
                 noteEpoch(shard, sight, bump, outcome.done());

@@ -115,11 +115,10 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /**
      * The config epoch that this node is to go beyond, see {@link ConfigEpochs}: if it is such a primary itself; or for the sake
-     * of one that has the highest it can have heard of, the epoch of that one. Not while it has slots to give away: with a newer claim
-     * it would win them back, and their new owner would delete the keys.
+     * of one that has the highest it can have heard of, the epoch of that one.
      */
     OptionalLong epochToPass() {
-        if (isForming() || context.configEpochs().contested().isEmpty() || isGivingSlotsAway() || claimsGivenSlots()) {
+        if (isForming() || context.configEpochs().contested().isEmpty() || !mayRenewClaim()) {
             return OptionalLong.empty();
         }
         OptionalLong own = isPrimaryOfMap() ? context.configEpochs().toPass(shard) : OptionalLong.empty();
@@ -133,7 +132,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     OptionalLong claimToOutrank() {
         ConfigEpochs epochs = context.configEpochs();
         OptionalLong claim = epochs.toOutrank(context.now());
-        boolean may = claim.isPresent() && !isForming() && !isGivingSlotsAway() && !claimsGivenSlots();
+        boolean may = claim.isPresent() && !isForming() && mayRenewClaim();
         return may
                         && (isPrimaryOfMap()
                                 ? mustHelpReplicas(claim.getAsLong())
@@ -204,6 +203,21 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return reportsRole(NodeRole.REPLICA)
                 && reported.primary().equals(Optional.of(primary.id()))
                 && reported.configEpoch() >= epochOf(primary);
+    }
+
+    /** With a newer claim it would win slots that are another shard's, whose primary would delete the keys. */
+    private boolean mayRenewClaim() {
+        return !isGivingSlotsAway() && !claimsGivenSlots() && !claimsSlotsOfAnother();
+    }
+
+    /** It has found keys of them in its dump, and has yet to hear of their owner. */
+    private boolean claimsSlotsOfAnother() {
+        SlotSet extra = reported.slots().minus(shard.shard().slots());
+        return !extra.isEmpty()
+                && context.state().map().shards().stream().anyMatch(other -> context.sight(other.primary())
+                        .view()
+                        .filter(owner -> owner.slots().intersect(other.slots()).intersects(extra))
+                        .isPresent());
     }
 
     /**

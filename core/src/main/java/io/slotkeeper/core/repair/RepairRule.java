@@ -24,8 +24,9 @@ import java.util.function.Predicate;
  * REUNITE       it may hold what its successor has lost, claims the      meet that one: whoever of them then follows the other,
  *               same slots, and refuses writes                           the data stays
  * BUMP_EPOCH    the config epoch of a primary of the map is not above     take a higher one
- *               that of a former primary, which would win: that
- *               primary; or others, if it is the highest it can know
+ *               that of a former primary, or of one that has forgotten
+ *               it: that primary; or others, if it is the highest it
+ *               can know
  * MEET          it knows fewer nodes than the map names, and every         meet all of them, but
  *               primary that is still forming owns its slots             such a former primary
  * REINTRODUCE   it has no connection to nodes whose agents say that    meet those where they are now
@@ -91,7 +92,7 @@ enum RepairRule {
             Repairs::meetPrimary),
     BUMP_EPOCH(
             "EPOCH_COLLISION",
-            "had no newer claim than a former primary",
+            "had no newer claim than a node that could take its slots",
             "the claim is renewed",
             c -> c.epochToPass().isPresent(),
             c -> new Order.BumpEpoch(c.epochToPass().orElseThrow())),

@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.slot.SlotSet;
 
 /** The files of a node: what its next process begins with. */
 public final class FakeDisk {
@@ -11,6 +12,9 @@ public final class FakeDisk {
     private boolean appendOnly = true;
 
     private DataFile dump = DataFile.NOTHING;
+    /** Of which the dump may hold keys. */
+    private SlotSet dumped = SlotSet.empty();
+
     private Copy copy = new Copy(DataFile.NOTHING, DataFile.NOTHING);
 
     public void appendOnly(boolean yes) {
@@ -22,6 +26,15 @@ public final class FakeDisk {
         boolean named = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.link.mayGoOn;
         dump = new DataFile(
                 node.data, node.keys, named ? node.replicationId : "", named ? node.offset : 0, node.lineage);
+        dumped = node.role == NodeRole.PRIMARY || node.primarySlots == null ? node.slots : node.primarySlots;
+    }
+
+    /** The slots of which a process finds keys. */
+    SlotSet slots(FakeNode node) {
+        if (read(node).keys() == 0) {
+            return SlotSet.empty();
+        }
+        return appendOnly ? node.slots : dumped;
     }
 
     /** What a process finds. An append-only file has everything, and names no history. */

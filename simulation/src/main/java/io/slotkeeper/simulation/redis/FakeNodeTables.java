@@ -136,6 +136,14 @@ final class FakeNodeTables {
         node.heardSlots.put(owner, won);
     }
 
+    /** A primary that starts with keys of slots takes those of which it knows no owner. */
+    static void claimWhatIsNobodys(FakeNode node, SlotSet withKeys) {
+        SlotSet nobodys = node.heardSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus);
+        if (node.role == NodeRole.PRIMARY && !nobodys.isEmpty()) {
+            node.own(node.slots.union(nobodys));
+        }
+    }
+
     /** Who a node thinks owns a slot. */
     static Optional<NodeId> ownerOf(int slot, FakeNode viewer) {
         return viewer.slots.contains(slot)

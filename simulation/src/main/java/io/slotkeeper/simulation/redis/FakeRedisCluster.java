@@ -254,6 +254,7 @@ public final class FakeRedisCluster {
             // Its file names its primary's, which later servers pass over.
             node.configEpoch = release == Release.REDIS_6_2 ? NodeViews.claimedEpoch(node) : 0;
         }
+        FakeNodeTables.claimWhatIsNobodys(node, node.disk.slots(node));
         replication.load(node);
         if (empty || !Write.holds(node.data, held)) {
             listener.forgot(node, startsMayLose);

@@ -1,0 +1,169 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.FakeRedisCluster;
+import io.slotkeeper.simulation.redis.Release;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Slots 0-9 have moved from s1 to s2, and the dumps of s1 are older than that. Then all nodes forget a primary for a minute. */
+class ForgottenOwnerScenarioTest {
+    private final List<String> losers = new ArrayList<>();
+    private StagedCluster cluster;
+
+    @ParameterizedTest(name = "{0} with {1} replicas")
+    @CsvSource({"REDIS_7_2, 0", "REDIS_7_2, 1", "VALKEY, 0", "VALKEY, 1"})
+    void aSourceThatStartsFromItsDumpTakesNoSlots(Release release, int replicas) {
+        move(release, replicas);
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.redis().commands().bumpEpoch(source.node());
+        forget("s2");
+
+        restart(source);
+
+        assertOwnerKeptItsSlots();
+    }
+
+    @Test
+    void norDoesItsSuccessorWhichHasANewerClaim() {
+        move(Release.VALKEY, 2);
+        forget("s2");
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.crash(source);
+        cluster.run(5000);
+        assertThat(cluster.primaryOf("s1")).isNotEqualTo(source);
+
+        restart(cluster.primaryOf("s1"));
+
+        cluster.start(source, false);
+        assertOwnerKeptItsSlots();
+    }
+
+    @Test
+    void norWhileTwoOwnersAreForgotten() {
+        move(Release.VALKEY, 1);
+        forget("s2");
+        forget("s3");
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.redis().commands().bumpEpoch(source.node());
+        cluster.run(3000);
+
+        restart(source);
+
+        assertOwnerKeptItsSlots();
+    }
+
+    @Test
+    void norWhenItIsForgottenItself() {
+        move(Release.VALKEY, 1);
+        forget("s2");
+        forget("s1");
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.redis().commands().bumpEpoch(cluster.primaryOf("s3").node());
+        cluster.run(5000);
+
+        restart(source);
+
+        assertOwnerKeptItsSlots();
+    }
+
+    @Test
+    void ownersThatHaveForgottenEachOtherDoNotOutbidEachOther() {
+        move(Release.VALKEY, 1);
+        forget("s2");
+        forget("s3");
+        cluster.run(10_000);
+        long before = highestEpoch();
+
+        cluster.run(30_000);
+
+        assertThat(highestEpoch()).isEqualTo(before);
+        assertThat(cluster.effects(Effect.Note.class).filter(note -> note.text().contains("BUMP_EPOCH")))
+                .isEmpty();
+    }
+
+    /** Its target would take the highest config epoch. The leader was not told of the ban. */
+    @ParameterizedTest
+    @ValueSource(strings = {"s1", "s2", "s3"})
+    void aMoveWaitsUntilEveryOwnerIsKnownAgain(String forgotten) {
+        move(Release.REDIS_7_2, 1);
+        forget(forgotten);
+
+        Operation move = accepted(cluster, request(OperationKind.MOVE, "s1"));
+
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.RUNNING);
+        assertThat(cluster.shard("s2").slots().contains(0)).isTrue();
+        cluster.run(Bans.MILLIS - 30_000);
+        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+    }
+
+    private void move(Release release, int replicas) {
+        cluster = StagedCluster.formed(4, replicas);
+        cluster.redis().release(release);
+        cluster.shard("s1").nodes().map(node -> cluster.redis().node(node.id())).forEach(node -> {
+            node.disk.appendOnly(false);
+            node.disk.save(node);
+        });
+        assertThat(awaitEnd(cluster, accepted(cluster, request(OperationKind.MOVE, "s2"))))
+                .isEqualTo(OperationState.DONE);
+        cluster.run(5000);
+        cluster.redis().gossipEvery(100_000);
+        cluster.redis().listen(new FakeRedisCluster.Listener() {
+            @Override
+            public void lostSlots(FakeNode node, FakeNode winner) {
+                losers.add(cluster.nameOf(node));
+            }
+        });
+    }
+
+    private void forget(String shard) {
+        cluster.redis()
+                .commands()
+                .forget(
+                        cluster.primaryOf("s4").node(),
+                        cluster.primaryOf(shard).node().id());
+        cluster.run(3000);
+    }
+
+    /** In a moment in which it does not know the owner. */
+    private void restart(FakeAgent source) {
+        FakeNode owner = cluster.primaryOf("s2").node();
+        assertThat(cluster.runUntil(() -> !source.node().known.contains(owner.id()), 5000))
+                .isTrue();
+        cluster.restartUnseen(source, false);
+        assertThat(source.node().slots().contains(0))
+                .as("it claims a moved slot")
+                .isTrue();
+    }
+
+    private void assertOwnerKeptItsSlots() {
+        FakeNode owner = cluster.primaryOf("s2").node();
+        cluster.run(Bans.MILLIS);
+        assertThat(losers).doesNotContain(cluster.nameOf(owner));
+        assertThat(owner.slots().contains(0)).isTrue();
+        assertThat(cluster.isWell()).isTrue();
+    }
+
+    private long highestEpoch() {
+        return cluster.redis().nodes().stream()
+                .mapToLong(node -> node.configEpoch)
+                .max()
+                .orElseThrow();
+    }
+}
