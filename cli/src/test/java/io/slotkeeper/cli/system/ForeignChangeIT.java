@@ -84,9 +84,9 @@ class ForeignChangeIT {
         assertThat(cluster.owns("s1", slot)).isTrue();
     }
 
-    /** A promotion by hand leaves the target so. */
+    /** Nodes drop their marks when they forget each other, or are replaced by hand. */
     @Test
-    void keysThatRedis8HidesAtATargetWithoutItsMarkComeBack() {
+    void keysThatRedis8HidesComeBackWhenBothEndsHaveLostTheirMarks() {
         Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
         assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
         SystemOptions options = SystemOptions.of("hidden", 2, 0)
@@ -94,10 +94,17 @@ class ForeignChangeIT {
                 .inOneJvm();
         try (SystemCluster cluster = SystemCluster.start(options);
                 SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(7), 20, 4);
+                RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
                 ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            assertThat(cluster.cli("pause").code()).isZero();
             tool.begin(7, 5);
+            Await.asserted(
+                    WITHIN, () -> assertThat(cluster.rest().get("/v1/status").toString())
+                            .contains("OPEN_SLOT"));
+            source.command("CLUSTER", "SETSLOT", "7", "STABLE");
             target.command("CLUSTER", "SETSLOT", "7", "STABLE");
+            assertThat(cluster.cli("resume").code()).isZero();
 
             awaitReverts(cluster, 0, 2);
             assertThat(data.differences()).isEmpty();

@@ -6,24 +6,31 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.cli.system.MigrationIT.Pair;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Slots move back and forth between real servers while their hosts fail, one at a time and without a rest in between; all keys are compared
+ * Slots move back and forth between real servers while their hosts fail, at one end or both and without a rest in between; all keys are compared
  * after each. It finds what a server does by itself, of which the simulator knows nothing.
  */
 class MoveStormIT {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
+    private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
 
     /** After so long Valkey introduces itself to those that have forgotten it. */
     private static final int NODE_TIMEOUT_MILLIS = 2000;
+
+    private static final Duration AGREED_FOR = Duration.ofSeconds(2);
 
     private enum Fault {
         CRASH,
@@ -31,6 +38,8 @@ class MoveStormIT {
         REBOOT_OF_REPLICA,
         FREEZE,
         CRASH_WITH_LEADER,
+        /** All nodes have been told to forget the primary at the other end of the move. */
+        CRASH_BESIDE_FORGOTTEN,
         SWITCHOVER
     }
 
@@ -43,10 +52,12 @@ class MoveStormIT {
         BY_A_TOOL
     }
 
+    private record Strike(Fault fault, String shard) {}
+
     private final Random random = new Random();
 
     @Test
-    void noKeyIsLost() {
+    void noKeyIsLost() throws IOException {
         int rounds = Integer.getInteger(ROUNDS, 0);
         assumeTrue(rounds > 0, "a round takes a quarter of a minute; ask for some with -D" + ROUNDS);
         assumeTrue(ClusterChecks.redisCliInstalled(), "no redis-cli here");
@@ -54,32 +65,53 @@ class MoveStormIT {
                 IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
         try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("storm", 3, 1)
                         .withAgentsApart()
+                        .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                         .withCoordinatorFlags("--foreign-change=adopt"));
                 SlotData data = new SlotData(cluster.addresses())
                         .fill("stays", everywhere, 2, 1)
                         .fill("moves", MigrationIT.slots(), 5, 1)) {
-            for (int round = 1; round <= rounds; round++) {
-                Pair pair = MigrationIT.pair(cluster);
-                Start start = any(List.of(Start.values()));
-                Fault fault = any(List.of(Fault.values()));
-                String shard = any(List.of(pair.from(), pair.to()));
-                System.out.println("round " + round + ": " + fault + " in " + shard + " during " + pair + ", " + start);
-                OptionalLong ordered = begin(cluster, start, pair);
-
-                strike(cluster, fault, shard);
-
-                cluster.heal();
-                if (ordered.isEmpty()) {
-                    // Before the order, which would find keys that are stranded at its target.
-                    assertAllThere(cluster, data);
-                }
-                long id = ordered.orElseGet(() -> order(cluster, pair));
-                Await.asserted(SystemCluster.START, () -> assertThat(
-                                cluster.rest().get("/v1/operations/" + id).toString())
-                        .contains("\"state\":\"done\""));
-                assertAllThere(cluster, data);
+            try {
+                IntStream.rangeClosed(1, rounds).forEach(round -> play(cluster, data, round));
+            } catch (AssertionError | RuntimeException e) {
+                cluster.keepLogsOfNodes();
+                throw e;
             }
         }
+    }
+
+    private void play(SystemCluster cluster, SlotData data, int round) {
+        Pair pair = MigrationIT.pair(cluster);
+        Start start = any(List.of(Start.values()));
+        List<String> ends = new ArrayList<>(List.of(pair.from(), pair.to()));
+        Collections.shuffle(ends, random);
+        List<Strike> strikes = ends.stream()
+                .limit(any(List.of(1, 1, 2)))
+                .map(shard -> new Strike(anyFault(start != Start.ORDERED && shard.equals(pair.to())), shard))
+                .toList();
+        System.out.println("round " + round + ": " + strikes + " during " + pair + ", " + start);
+        saveSome(cluster, pair);
+        change(cluster, data, round);
+        OptionalLong ordered = begin(cluster, start, pair);
+
+        strikes.forEach(strike -> strike(cluster, strike.fault, pair, strike.shard));
+
+        cluster.heal();
+        if (ordered.isEmpty()) {
+            // Before the order, which would find keys that are stranded at its target.
+            assertAllThere(cluster, data);
+        }
+        long id = ordered.orElseGet(() -> order(cluster, pair));
+        Await.asserted(SystemCluster.START, () -> assertThat(
+                        cluster.rest().get("/v1/operations/" + id).toString())
+                .contains("\"state\":\"done\""));
+        assertAllThere(cluster, data);
+    }
+
+    /** Keys that have come one by one do not outlive a restart of their target while it has forgotten the source, see docs/resharding.md. */
+    private Fault anyFault(boolean holdsMovedKeys) {
+        return any(Stream.of(Fault.values())
+                .filter(fault -> !holdsMovedKeys || fault != Fault.CRASH_BESIDE_FORGOTTEN)
+                .toList());
     }
 
     /** Nodes may not know each other for a minute. */
@@ -88,11 +120,34 @@ class MoveStormIT {
                 .isEmpty());
     }
 
+    /** Their dumps will be older than the move. */
+    private void saveSome(SystemCluster cluster, Pair pair) {
+        for (String node : List.of(cluster.primary(pair.from()), any(cluster.replicas(pair.from())))) {
+            try (RedisProbe probe = cluster.probe(node)) {
+                if (random.nextBoolean()) {
+                    Await.asserted(SystemCluster.SOON, () -> probe.command("SAVE"));
+                }
+            }
+        }
+    }
+
+    /** So that it shows when an older copy of a key comes back. */
+    private static void change(SystemCluster cluster, SlotData data, int round) {
+        Await.asserted(SystemCluster.START, () -> {
+            data.delete("turns" + (round + 1) % 2);
+            data.fill("turns" + round % 2, MigrationIT.slots(), 1, round)
+                    .fill("changes", MigrationIT.slots(), 1, round);
+        });
+        cluster.shards().forEach(cluster::awaitReplicated);
+    }
+
     /** Returns the operation, if there is one yet. */
     private OptionalLong begin(SystemCluster cluster, Start start, Pair pair) {
         if (start != Start.ORDERED) {
-            // A tool begins only where all nodes agree.
-            Await.asserted(SystemCluster.START, () -> ClusterChecks.assertCleanForRedisCli(cluster));
+            // A tool begins only where all nodes agree, and not just for the moment after an introduction.
+            Await.asserted(
+                    SystemCluster.START,
+                    () -> Await.throughout(AGREED_FOR, () -> ClusterChecks.assertCleanForRedisCli(cluster)));
             try (ByHand tool = new ByHand(cluster, pair.from(), pair.to())) {
                 MigrationIT.slots().stream().filter(slot -> slot % 50 == 1).forEach(slot -> tool.begin(slot, 2));
             }
@@ -112,7 +167,7 @@ class MoveStormIT {
         return id.get();
     }
 
-    private void strike(SystemCluster cluster, Fault fault, String shard) {
+    private void strike(SystemCluster cluster, Fault fault, Pair pair, String shard) {
         String primary = cluster.primary(shard);
         switch (fault) {
             case CRASH -> crash(cluster, primary);
@@ -123,9 +178,22 @@ class MoveStormIT {
                 cluster.coordinator().kill9();
                 cluster.restartCoordinator();
                 crash(cluster, primary);
+                cluster.awaitCoordinator();
+            }
+            case CRASH_BESIDE_FORGOTTEN -> {
+                forget(cluster, shard.equals(pair.from()) ? pair.to() : pair.from(), primary);
+                crash(cluster, cluster.primary(shard));
             }
             case SWITCHOVER -> cluster.cli("switchover", shard);
         }
+    }
+
+    private static void forget(SystemCluster cluster, String shard, String node) {
+        String id = cluster.nodeId(cluster.primary(shard));
+        try (RedisProbe probe = cluster.probe(node)) {
+            Await.asserted(SystemCluster.START, () -> probe.command("CLUSTER", "FORGET", id));
+        }
+        pass(2 * NODE_TIMEOUT_MILLIS);
     }
 
     private void crash(SystemCluster cluster, String node) {
@@ -158,7 +226,6 @@ class MoveStormIT {
 
     /** How long a fault lasts is part of it. */
     private static void pass(int millis) {
-        long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
-        Await.until(SystemCluster.SOON, () -> millis + " ms", () -> System.nanoTime() - end >= 0);
+        Await.pass(System.nanoTime(), Duration.ofMillis(millis));
     }
 }

@@ -19,6 +19,7 @@ final class SystemOptions implements Cloneable {
     private Optional<String> password = Optional.empty();
     private Optional<Certificates> tls = Optional.empty();
     private boolean overSockets;
+    private boolean appendOnly;
     private int coordinators = 1;
     private Places places = Places.LOOPBACK;
     private boolean agentsApart;
@@ -68,6 +69,11 @@ final class SystemOptions implements Cloneable {
     /** The nodes speak TLS only. */
     SystemOptions withTls(Certificates certificates) {
         return with(copy -> copy.tls = Optional.of(certificates));
+    }
+
+    /** Whether the nodes keep append-only files. */
+    SystemOptions withAppendOnly(boolean yes) {
+        return with(copy -> copy.appendOnly = yes);
     }
 
     /** Agents talk to their nodes over unix sockets. */
@@ -180,7 +186,8 @@ final class SystemOptions implements Cloneable {
         return defaults -> {
             RedisServerOptions options = places.host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
-                    .orElse(defaults);
+                    .orElse(defaults)
+                    .withPersistence(appendOnly || defaults.persistent());
             RedisServerOptions encrypted = tls.map(options::withTls).orElse(options);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;

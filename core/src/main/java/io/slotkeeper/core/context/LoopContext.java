@@ -44,6 +44,7 @@ public final class LoopContext extends ClusterModel {
 
     private Optional<MovesUnderWay> moves = Optional.empty();
     private List<SlotMove> outdatedCopies = List.of();
+    private Map<String, SlotSet> openedByHand = Map.of();
     /** Records of a higher level are not proposed: some coordinator may not be able to read them. */
     private int readableLevel;
 
@@ -93,6 +94,16 @@ public final class LoopContext extends ClusterModel {
     /** Each move goes from the shard that holds such keys to the owner of their slots. */
     public void outdatedCopies(List<SlotMove> moves) {
         outdatedCopies = List.copyOf(moves);
+    }
+
+    /** Slots that somebody has begun to move to a shard by hand, also if the nodes have lost their marks since. */
+    public SlotSet openedByHandTo(String shard) {
+        return openedByHand.getOrDefault(shard, SlotSet.empty());
+    }
+
+    /** By the shard that they were opened to. */
+    public void openedByHand(Map<String, SlotSet> slots) {
+        openedByHand = Map.copyOf(slots);
     }
 
     public void follow(MovesUnderWay ofThisLeader) {

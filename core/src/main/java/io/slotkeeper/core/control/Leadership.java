@@ -187,8 +187,9 @@ final class Leadership {
         if (context.inCharge()) {
             // Somebody asked for their removal.
             retiredNodes.tick();
-            // It only watches during a pause.
+            // These only watch during a pause.
             outdatedCopies.tick();
+            orphanSlots.watch();
             staleImports.tick();
         }
         if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {

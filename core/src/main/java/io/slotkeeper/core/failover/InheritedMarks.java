@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * The marks of moves that somebody has begun by hand, for a shard's next primary. They are all that tells of keys at the target, and a
  * promotion can end both: a replica of Redis has none, and the other end drops its own when it forgets the former primary. Valkey even deletes
- * keys of slots that it does not import. So what either end was last heard to have marked is passed on.
+ * keys of slots that it does not import. So what either end was heard to have marked is passed on.
  */
 final class InheritedMarks {
     private InheritedMarks() {}
@@ -44,13 +44,18 @@ final class InheritedMarks {
     private static SlotSet onTheirWay(End source, End target) {
         return source.marked(Direction.MIGRATING, target)
                 .union(target.imported(source))
+                .union(target.openedByHand)
                 .intersect(source.shard.slots());
     }
 
     /** A shard, and what its primary has said last. */
-    private record End(Shard shard, Optional<NodeView> view, SlotSet outdatedCopies) {
+    private record End(Shard shard, Optional<NodeView> view, SlotSet outdatedCopies, SlotSet openedByHand) {
         End(LoopContext context, Shard shard) {
-            this(shard, context.sight(shard.primary()).view(), context.outdatedCopiesAt(shard.id()));
+            this(
+                    shard,
+                    context.sight(shard.primary()).view(),
+                    context.outdatedCopiesAt(shard.id()),
+                    context.openedByHandTo(shard.id()));
         }
 
         /** A server that starts from an old dump marks the slots of others as imported by itself. */

@@ -28,6 +28,7 @@ final class ManualMoves {
         Node source = map.shard(move.from()).orElseThrow().primary();
         Node target = map.shard(move.to()).orElseThrow().primary();
         return port.owned(source).containsAll(move.slots())
+                && !port.wasBegunByHand(move)
                 && Stream.of(source, target).noneMatch(node -> OpenSlotGroup.all(port.openSlots(node))
                         .intersects(move.slots()));
     }

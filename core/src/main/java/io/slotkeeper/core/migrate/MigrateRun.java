@@ -206,7 +206,7 @@ final class MigrateRun extends WindowRun {
                 return;
             }
             boolean empty = result.figures().getOrDefault(SlotOrder.CountKeys.KEYS, 1L) == 0;
-            if (empty && !targetNeeded && !sendsClientsAway(from.primary())) {
+            if (empty && !targetNeeded && !sendsClientsAway(from.primary()) && !port.wasBegunByHand(window().move())) {
                 boolean atomic = result.figures().getOrDefault(SlotOrder.CountKeys.ATOMIC, 0L) == 1;
                 if (atomic && trials.mayTry() && !budget.isThrottled() && hasReplicaInTime(to)) {
                     step = ENTRUSTING;

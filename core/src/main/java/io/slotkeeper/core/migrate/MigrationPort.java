@@ -47,6 +47,9 @@ public interface MigrationPort {
     /** Whether the target of a move holds keys of its slots from an earlier time, which are being deleted. */
     boolean holdsOutdatedCopies(SlotMove move);
 
+    /** Whether somebody has begun to move any of its slots by hand, also if the nodes have lost their marks since. */
+    boolean wasBegunByHand(SlotMove move);
+
     /** The slots that a node says it owns, by its newest report. */
     SlotSet owned(Node node);
 

@@ -151,6 +151,11 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
+    public boolean wasBegunByHand(SlotMove move) {
+        return context.openedByHandTo(move.to()).intersects(move.slots());
+    }
+
+    @Override
     public boolean isUnproven(Shard shard) {
         return context.sight(shard.primary())
                 .view()

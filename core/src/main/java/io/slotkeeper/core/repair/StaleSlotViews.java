@@ -189,6 +189,7 @@ public final class StaleSlotViews {
         NodeSight primary = context.sight(shard.primary());
         return shard.state() == ShardState.ACTIVE
                 && context.state().election(shard.id()).isEmpty()
+                && !context.isBanned(shard.primary())
                 && primary.isUpAs(NodeRole.PRIMARY)
                 && primary.view()
                         .filter(view -> view.slots().equals(shard.slots()))

@@ -124,6 +124,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public boolean wasBegunByHand(SlotMove move) {
+        return false;
+    }
+
+    @Override
     public boolean holdsOutdatedCopies(SlotMove move) {
         return false;
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -56,11 +57,7 @@ class HalfMovedSlotScenarioTest {
         FakeAgent restarted = cluster.primaryOf("s2");
         cluster.openSlot(7, owner, restarted, 3);
         owner.node().openSlots = List.of();
-        restarted.node().syncHeld = true;
-        restarted.node().elected = false;
-        for (int i = 0; i < 20; i++) {
-            restarted.next(OrderType.ALLOW_SYNC, Reaction.FAIL);
-        }
+        keepUnproven(restarted);
 
         assertThat(marksAfterACrash(cluster, "s1")).isEmpty();
     }
@@ -81,6 +78,94 @@ class HalfMovedSlotScenarioTest {
         assertThat(cluster.sent(SlotOrder.SetSlots.class).stream()
                         .map(send -> send.command().order()))
                 .isEqualTo(ended ? List.of(end) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_2, 0, 2", "REDIS_8, 1, 0"})
+    void aTargetThatMayHideKeysGetsItsMarkBackBeforeItIsBelieved(Release release, int markings, int closings) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.redis().release(release);
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
+        cluster.primaryOf("s2").node().openSlots = List.of();
+
+        // These nodes take no mark.
+        cluster.run(4000);
+
+        assertThat(cluster.sent(SlotOrder.SetSlots.class)).hasSize(markings);
+        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).hasSize(closings);
+    }
+
+    @Test
+    void slotsWhoseMarksAreGoneAtBothEndsAreFinishedTogether() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        for (int slot : List.of(7, 9)) {
+            cluster.openSlot(slot, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
+            cluster.run(500);
+        }
+        dropMarks(cluster);
+
+        assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 10_000))
+                .isTrue();
+
+        assertThat(cluster.log()
+                        .state()
+                        .operations()
+                        .current()
+                        .orElseThrow()
+                        .plan()
+                        .moves())
+                .containsExactly(new SlotMove(SlotSet.parse("7,9"), "s1", "s2"));
+    }
+
+    @Test
+    void aNewPrimaryInheritsASlotWhoseMarksAreGoneAtBothEnds() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
+        cluster.run(500);
+        dropMarks(cluster);
+
+        assertThat(marksAfterACrash(cluster, "s2")).extracting(SlotMark::slots).containsExactly(SlotSet.parse("7"));
+    }
+
+    @Test
+    void aSlotThatIsClosedByHandWithoutKeysAtItsTargetIsLeftAlone() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
+        cluster.run(500);
+        dropMarks(cluster);
+
+        cluster.run(20_000);
+
+        assertThat(cluster.sent(SlotOrder.CountKeys.class)).hasSize(1);
+        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.log().state().operations().all()).isEmpty();
+    }
+
+    /** Its replica may have the keys that it lacks. */
+    @Test
+    void aTargetThatHasJustStartedIsNotAskedForKeys() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        FakeAgent target = cluster.primaryOf("s2");
+        cluster.openSlot(7, cluster.primaryOf("s1"), target, 0);
+        keepUnproven(target);
+
+        cluster.run(3000);
+
+        assertThat(cluster.sent(SlotOrder.CountKeys.class)).isEmpty();
+        assertThat(cluster.runUntil(() -> target.node().openSlots.isEmpty(), 120_000))
+                .isTrue();
+    }
+
+    private static void keepUnproven(FakeAgent restarted) {
+        restarted.node().syncHeld = true;
+        restarted.node().elected = false;
+        for (int i = 0; i < 12; i++) {
+            restarted.next(OrderType.ALLOW_SYNC, Reaction.FAIL);
+        }
+    }
+
+    private static void dropMarks(StagedCluster cluster) {
+        cluster.redis().nodes().forEach(node -> node.openSlots = List.of());
     }
 
     private static List<SlotMark> marksAfterACrash(StagedCluster cluster, String shard) {

@@ -25,12 +25,9 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that differ from the slot map in ways that other tools bring about. */
 class ReconcileScenarioTest {
@@ -117,21 +114,6 @@ class ReconcileScenarioTest {
                         new SlotMove(SlotSet.parse("7"), "s1", "s2"), new SlotMove(SlotSet.parse("7"), "s2", "s1"));
         assertThat(operations(cluster)).extracting(o -> o.plan().kind()).containsOnly(OperationKind.REVERT);
         assertThat(operations(cluster).get(1).state()).isEqualTo(OperationState.QUEUED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"REDIS_7_2, 0, 2", "REDIS_8, 2, 0"})
-    void aTargetWithoutItsMarkIsNotBelievedWhereItMayHideKeys(Release release, int operations, int closings) {
-        StagedCluster cluster = StagedCluster.formed(3, 1);
-        cluster.redis().release(release);
-        cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
-        cluster.primaryOf("s2").node().openSlots = List.of();
-
-        // No further: these nodes cannot hand a slot over key by key.
-        cluster.runUntil(() -> !operations(cluster).isEmpty(), 4000);
-
-        assertThat(operations(cluster)).hasSize(operations);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).hasSize(closings);
     }
 
     @Test

@@ -99,6 +99,14 @@ public final class SlotData implements AutoCloseable {
         return this;
     }
 
+    /** Deletes the keys that were written with a prefix. From now on it is a difference if one of them is there. */
+    public void delete(String prefix) {
+        List<String> keys =
+                written.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+        Batches.run(cluster, keys.stream().map(COMMANDS::del).toList());
+        written.putAll(read(cluster, keys));
+    }
+
     private static CommandObject<?> write(String key, int kind, Random random) {
         return switch (kind) {
             case 0 -> COMMANDS.set(key, text(random, 32));

@@ -1,0 +1,158 @@
+package io.slotkeeper.core.repair;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Slots that were seen open although no operation moves them. Their marks are all that tells of keys at the target, and a node drops them when it
+ * is replaced or forgets the other end. So a slot is remembered, with the shards that it was opened to, until it is closed or has arrived.
+ * Soft state of one leader.
+ */
+final class Orphans {
+    private final LoopContext context;
+    private final Map<Integer, Orphan> bySlot = new TreeMap<>();
+
+    /** One such slot. */
+    static final class Orphan {
+        final int slot;
+        Optional<String> owner;
+        /** The other shards that it was seen opened to. */
+        final Set<String> targets = new TreeSet<>();
+
+        long dueNanos;
+        /** How many of its keys other shards had at the last count that found any. */
+        long keys;
+        /** Which shard had them, if it was one. */
+        Optional<String> holder = Optional.empty();
+
+        private Orphan(int slot, Optional<String> owner, long dueNanos) {
+            this.slot = slot;
+            this.owner = owner;
+            this.dueNanos = dueNanos;
+        }
+
+        SlotSet slots() {
+            return SlotSet.of(SlotRange.of(slot));
+        }
+    }
+
+    Orphans(LoopContext context) {
+        this.context = context;
+    }
+
+    /** Reads the marks of all primaries anew. */
+    void look() {
+        bySlot.values().forEach(this::followOwner);
+        SlotSet open = SlotSet.empty();
+        for (Shard shard : context.state().map().shards()) {
+            for (OpenSlotGroup mark : marksOf(shard)) {
+                SlotSet slots = mark.slots().minus(context.movingSlots());
+                slots.stream().forEach(slot -> note(slot, targetOf(shard, mark)));
+                open = open.union(slots);
+            }
+        }
+        SlotSet marked = open;
+        bySlot.values().removeIf(orphan -> orphan.targets.isEmpty() && !marked.contains(orphan.slot));
+        context.openedByHand(byTarget());
+    }
+
+    /** A slot that has gone elsewhere has left those keys behind that are known to be at a third shard. */
+    private void followOwner(Orphan orphan) {
+        Optional<String> owner = ownerOf(orphan.slot);
+        if (!owner.equals(orphan.owner)) {
+            orphan.owner = owner;
+            orphan.holder = orphan.holder.filter(holder -> !owner.equals(Optional.of(holder)));
+            orphan.targets.retainAll(orphan.holder.stream().toList());
+        }
+    }
+
+    private Map<String, SlotSet> byTarget() {
+        Map<String, List<SlotRange>> ranges = new HashMap<>();
+        for (Orphan orphan : bySlot.values().stream().filter(this::isAtItsOwner).toList()) {
+            orphan.targets.forEach(target ->
+                    ranges.computeIfAbsent(target, first -> new ArrayList<>()).add(SlotRange.of(orphan.slot)));
+        }
+        return ranges.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> SlotSet.of(entry.getValue())));
+    }
+
+    /** The slot map follows a move by hand some seconds after its end. */
+    private boolean isAtItsOwner(Orphan orphan) {
+        return context.state()
+                .map()
+                .ownerOf(orphan.slot)
+                .flatMap(owner -> context.sight(owner.primary()).view())
+                .filter(view -> view.slots().contains(orphan.slot))
+                .isPresent();
+    }
+
+    private List<OpenSlotGroup> marksOf(Shard shard) {
+        NodeSight primary = context.sight(shard.primary());
+        return shard.state() == ShardState.ACTIVE && primary.isUpAs(NodeRole.PRIMARY)
+                ? primary.view().orElseThrow().looseEnds().openSlots()
+                : List.of();
+    }
+
+    /** A server that starts from an old dump marks the slots of others as imported by itself, see {@link OutdatedCopies}. */
+    private Optional<String> targetOf(Shard marking, OpenSlotGroup mark) {
+        if (mark.direction() == OpenSlotGroup.Direction.MIGRATING) {
+            return context.state().map().shardOf(mark.peer()).map(Shard::id);
+        }
+        boolean ofDump = context.sight(marking.primary()).view().orElseThrow().isUnproven()
+                || context.outdatedCopiesAt(marking.id()).intersects(mark.slots());
+        return ofDump ? Optional.empty() : Optional.of(marking.id());
+    }
+
+    private void note(int slot, Optional<String> target) {
+        Orphan orphan = bySlot.computeIfAbsent(
+                slot, first -> new Orphan(slot, ownerOf(slot), context.now().nanosAfter(OrphanSlots.PATIENCE_MILLIS)));
+        if (!target.equals(orphan.owner)) {
+            target.ifPresent(orphan.targets::add);
+        }
+    }
+
+    private Optional<String> ownerOf(int slot) {
+        return context.state().map().ownerOf(slot).map(Shard::id);
+    }
+
+    /** Those that have waited for long enough, the one that has for longest first. */
+    Stream<Orphan> due() {
+        return idle().filter(orphan -> orphan.dueNanos <= context.now().nanos())
+                .sorted(Comparator.comparingLong(orphan -> orphan.dueNanos));
+    }
+
+    /** The move that takes a slot where its keys were found, and with it all others that were left half-way between the same shards. */
+    SlotMove rest(Orphan orphan) {
+        SlotSet alike = SlotSet.ofSlots(
+                idle().filter(other -> other.owner.equals(orphan.owner) && other.holder.equals(orphan.holder))
+                        .mapToInt(other -> other.slot));
+        return new SlotMove(alike.union(orphan.slots()), orphan.owner.orElseThrow(), orphan.holder.orElseThrow());
+    }
+
+    private Stream<Orphan> idle() {
+        return bySlot.values().stream().filter(orphan -> !context.movingSlots().contains(orphan.slot));
+    }
+
+    /** No other shard has keys of it, and none has it open. */
+    void closed(Orphan orphan) {
+        bySlot.remove(orphan.slot);
+    }
+}
