@@ -68,6 +68,18 @@ class FormerTargetIT {
         assertThat(after.keys()).isEqualTo(2);
     }
 
+    @Test
+    void oneThatDisownsASlotKeepsItsKeys() {
+        Order disown = new SlotOrder.DisownSlots(SlotSet.parse("8,9000"));
+
+        harness.done(1, disown);
+        harness.done(1, disown);
+
+        NodeView after = harness.awaitView(1, view -> !view.slots().contains(8));
+        assertThat(after.slots()).isEqualTo(OWN.minus(SlotSet.parse("8")));
+        assertThat(after.keys()).isEqualTo(2);
+    }
+
     private static boolean isUnmarked(NodeView view) {
         return view.looseEnds().open().isEmpty();
     }

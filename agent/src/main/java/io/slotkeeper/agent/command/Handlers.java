@@ -13,6 +13,7 @@ import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.AtomicSlotsHandler;
+import io.slotkeeper.agent.slots.DisownSlotsHandler;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.agent.slots.MoveKeysHandler;
 import io.slotkeeper.agent.slots.OpenSlotsHandler;
@@ -100,6 +101,7 @@ final class Handlers {
         SideConnection marks = new SideConnection(vertx, options);
         SlotLanes lanes = new SlotLanes(vertx, options, marks);
         on(OrderType.TAKE_SLOTS, SlotOrder.TakeSlots.class, new TakeSlotsHandler(node, marks));
+        on(OrderType.DISOWN_SLOTS, SlotOrder.DisownSlots.class, new DisownSlotsHandler(node));
         on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
         on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(side, node, options.credentials()));
         FinishedCopies finished = new FinishedCopies();

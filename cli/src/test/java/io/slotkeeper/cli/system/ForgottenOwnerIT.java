@@ -35,7 +35,10 @@ class ForgottenOwnerIT {
             cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
             assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
             try (RedisProbe restarted = cluster.probe(source)) {
-                Await.until(SystemCluster.SOON, () -> "the end of its claim", () -> restarted.dbSize() == 0);
+                Await.until(SystemCluster.SOON, () -> "the end of its claim", () -> !restarted
+                        .myself()
+                        .slots()
+                        .contains(MigrationIT.slots().get(0)));
             }
             assertThat(owner.dbSize()).isEqualTo(MigrationIT.slots().size());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.cli.system.MigrationIT.Pair;
+import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class MoveStormIT {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
+    private static final String FAULTS = "slotkeeper.storm.faults";
     private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
 
@@ -55,6 +57,10 @@ class MoveStormIT {
     private record Strike(Fault fault, String shard) {}
 
     private final Random random = new Random();
+    private final List<Fault> faults = Stream.of(Fault.values())
+            .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
+            .toList();
+    private OptionalLong forgottenNanos = OptionalLong.empty();
 
     @Test
     void noKeyIsLost() throws IOException {
@@ -82,12 +88,7 @@ class MoveStormIT {
     private void play(SystemCluster cluster, SlotData data, int round) {
         Pair pair = MigrationIT.pair(cluster);
         Start start = any(List.of(Start.values()));
-        List<String> ends = new ArrayList<>(List.of(pair.from(), pair.to()));
-        Collections.shuffle(ends, random);
-        List<Strike> strikes = ends.stream()
-                .limit(any(List.of(1, 1, 2)))
-                .map(shard -> new Strike(anyFault(start != Start.ORDERED && shard.equals(pair.to())), shard))
-                .toList();
+        List<Strike> strikes = strikes(pair, start);
         System.out.println("round " + round + ": " + strikes + " during " + pair + ", " + start);
         saveSome(cluster, pair);
         change(cluster, data, round);
@@ -107,11 +108,15 @@ class MoveStormIT {
         assertAllThere(cluster, data);
     }
 
-    /** Keys that have come one by one do not outlive a restart of their target while it has forgotten the source, see docs/resharding.md. */
-    private Fault anyFault(boolean holdsMovedKeys) {
-        return any(Stream.of(Fault.values())
-                .filter(fault -> !holdsMovedKeys || fault != Fault.CRASH_BESIDE_FORGOTTEN)
-                .toList());
+    private List<Strike> strikes(Pair pair, Start start) {
+        List<String> ends = new ArrayList<>(List.of(pair.from(), pair.to()));
+        Collections.shuffle(ends, random);
+        List<Strike> both =
+                ends.stream().map(shard -> new Strike(any(faults), shard)).toList();
+        // A second fault while a half-moved slot cannot be marked is beyond the limits in docs/design/slots.md.
+        boolean unmarked = start != Start.ORDERED
+                && both.stream().anyMatch(strike -> strike.fault == Fault.CRASH_BESIDE_FORGOTTEN);
+        return both.subList(0, unmarked ? 1 : any(List.of(1, 1, 2)));
     }
 
     /** Nodes may not know each other for a minute. */
@@ -145,6 +150,7 @@ class MoveStormIT {
     private OptionalLong begin(SystemCluster cluster, Start start, Pair pair) {
         if (start != Start.ORDERED) {
             // A tool begins only where all nodes agree, and not just for the moment after an introduction.
+            forgottenNanos.ifPresent(since -> Await.pass(since, Duration.ofMillis(Bans.MILLIS)));
             Await.asserted(
                     SystemCluster.START,
                     () -> Await.throughout(AGREED_FOR, () -> ClusterChecks.assertCleanForRedisCli(cluster)));
@@ -188,11 +194,12 @@ class MoveStormIT {
         }
     }
 
-    private static void forget(SystemCluster cluster, String shard, String node) {
+    private void forget(SystemCluster cluster, String shard, String node) {
         String id = cluster.nodeId(cluster.primary(shard));
         try (RedisProbe probe = cluster.probe(node)) {
             Await.asserted(SystemCluster.START, () -> probe.command("CLUSTER", "FORGET", id));
         }
+        forgottenNanos = OptionalLong.of(System.nanoTime());
         pass(2 * NODE_TIMEOUT_MILLIS);
     }
 

@@ -45,7 +45,8 @@ public enum OrderType {
     RESTORE_KEYS(SlotOrder.RestoreKeys.class),
     DECLARE(Order.Declare.class),
     DISCLOSE(Order.Disclose.class),
-    DISCLAIM(Order.Disclaim.class);
+    DISCLAIM(Order.Disclaim.class),
+    DISOWN_SLOTS(SlotOrder.DisownSlots.class);
 
     private static final Map<Class<?>, OrderType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.order, Function.identity()));

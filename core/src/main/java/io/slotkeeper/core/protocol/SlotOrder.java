@@ -26,6 +26,13 @@ public sealed interface SlotOrder extends Order {
     record TakeSlots(SlotSet slots) implements SlotOrder {}
 
     /**
+     * {@code CLUSTER DELSLOTS} of those that the node claims: they are nobody's to it until it hears of their owner. Their keys stay.
+     *
+     * @param slots of another shard
+     */
+    record DisownSlots(SlotSet slots) implements SlotOrder {}
+
+    /**
      * Count the keys of slots, whoever owns them. The reply's offset, and its figure {@link #KEYS}, is their number. {@link #ATOMIC} says
      * whether the server offers {@link MigrateSlots}, a {@link HistoryFork} where its data comes from. Changes nothing.
      *

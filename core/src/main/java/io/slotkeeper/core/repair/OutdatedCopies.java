@@ -29,7 +29,7 @@ import java.util.function.Function;
  *
  * <pre>
  * an operation has moved the slots away from the shard, or begun to copy them there, and the owner was not seen to restart since
- * the primary's last process had no mark on them, and this one has had it from the start
+ * the primary's last process had no mark on them, and this one has had it from the start; or a claim, if it had forgotten the owner
  * the owner has no mark, and is the same process as before that start
  * </pre>
  */
@@ -89,12 +89,17 @@ public final class OutdatedCopies {
             find(
                     shard,
                     before,
-                    view.looseEnds().open().minus(before.view.looseEnds().open()));
+                    view.looseEnds()
+                            .open()
+                            .union(view.slots().minus(shard.slots()))
+                            .minus(before.view.looseEnds().open()));
         }
     }
 
     private void find(Shard holder, Primary before, SlotSet marked) {
-        SlotSet unexplained = marked.minus(before.view.slots()).minus(context.movingSlots());
+        SlotSet unexplained = marked.minus(before.view.slots())
+                .minus(context.movingSlots())
+                .minus(context.openedByHandTo(holder.id()));
         if (unexplained.isEmpty()) {
             return;
         }

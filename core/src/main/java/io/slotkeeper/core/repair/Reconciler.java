@@ -229,7 +229,10 @@ public final class Reconciler {
      * leader knows of no other, and one that has just started has forgotten the terms it saw.
      */
     private static boolean decidesOwner(Order order) {
-        return order instanceof Order.Yield || order instanceof Order.BumpEpoch || order instanceof SlotOrder.TakeSlots;
+        return order instanceof Order.Yield
+                || order instanceof Order.BumpEpoch
+                || order instanceof SlotOrder.TakeSlots
+                || order instanceof SlotOrder.DisownSlots;
     }
 
     private void send(Shard shard, NodeSight sight, RepairRule rule, Order order) {

@@ -16,6 +16,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -207,17 +208,33 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /** With a newer claim it would win slots that are another shard's, whose primary would delete the keys. */
     private boolean mayRenewClaim() {
-        return !isGivingSlotsAway() && !claimsGivenSlots() && !claimsSlotsOfAnother();
+        return !isGivingSlotsAway()
+                && !claimsGivenSlots()
+                && claimedAlsoBy(owner -> true).isEmpty();
     }
 
-    /** It has found keys of them in its dump, and has yet to hear of their owner. */
-    private boolean claimsSlotsOfAnother() {
-        SlotSet extra = reported.slots().minus(shard.shard().slots());
-        return !extra.isEmpty()
-                && context.state().map().shards().stream().anyMatch(other -> context.sight(other.primary())
-                        .view()
-                        .filter(owner -> owner.slots().intersect(other.slots()).intersects(extra))
-                        .isPresent());
+    /** What it claims of primaries that it cannot hear: it would take writes beside them. Nobody has moved those slots by hand. */
+    SlotSet slotsOfForgotten() {
+        return claimedAlsoBy(owner -> context.isBanned(owner.node()) && owner.isUpAs(NodeRole.PRIMARY))
+                .minus(context.movingSlots());
+    }
+
+    /**
+     * Its slots that are another shard's by the map and by that one's primary. It has found keys of them in its dump, or got the claim from a former
+     * primary that has.
+     */
+    private SlotSet claimedAlsoBy(Predicate<NodeSight> owners) {
+        if (shard.shard().slots().containsAll(reported.slots())) {
+            return SlotSet.empty();
+        }
+        SlotSet claimed = SlotSet.empty();
+        for (Shard other : context.state().map().shards()) {
+            NodeSight owner = context.sight(other.primary());
+            if (owner.view().isPresent() && owners.test(owner)) {
+                claimed = claimed.union(owner.view().get().slots().intersect(other.slots()));
+            }
+        }
+        return claimed.intersect(reported.slots()).minus(shard.shard().slots());
     }
 
     /**

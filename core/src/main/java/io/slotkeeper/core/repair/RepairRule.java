@@ -14,6 +14,8 @@ import java.util.function.Predicate;
  * FENCE         the primary of a lost shard claims slots, or              make it refuse writes
  *               a replica of the map claims slots of the shard, and is
  *               not fenced
+ * DISOWN        it claims slots of a primary that the nodes keep          give those slots up
+ *               forgetting, so that gossip does not take them
  * CONFIGURE     settings are missing                                      CONFIG SET them
  * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided    set how many
  * ASSIGN_SLOTS  forming, and the planned primary owns nothing             give it its slots
@@ -52,6 +54,12 @@ enum RepairRule {
             "it refuses writes now",
             Repairs::claimsWrongly,
             c -> new Order.Fence()),
+    DISOWN(
+            "SPLIT_CLAIM",
+            "claimed slots of a primary that it had forgotten",
+            "it gave them up",
+            c -> !c.slotsOfForgotten().isEmpty(),
+            c -> new SlotOrder.DisownSlots(c.slotsOfForgotten())),
     CONFIGURE(
             "CONFIG_DRIFT",
             "had other settings than Slotkeeper needs",
@@ -193,7 +201,7 @@ enum RepairRule {
 
     /** Whether an order that is still under way, or was lost, may not hold this one up: until it arrives, writes may be lost. */
     boolean isUrgent() {
-        return this == FENCE || this == BUMP_EPOCH;
+        return this == FENCE || this == DISOWN || this == BUMP_EPOCH;
     }
 
     /** Whether it applies, and yet has to wait. So do the rows below it: one of them would introduce the node to those that it could win against. */

@@ -190,7 +190,8 @@ class GoldenFilesTest {
                 new Order.Drill(DrillFault.HANG, "run1", 5000, true),
                 new Order.Declare(new Declared(3, new TreeMap<>(Map.of("setting:maxclients", "5000"))), true),
                 new Order.Disclose(),
-                new Order.Disclaim(List.of(id(1), id(2))));
+                new Order.Disclaim(List.of(id(1), id(2))),
+                new SlotOrder.DisownSlots(SlotSet.parse("100-399")));
     }
 
     static Stream<Golden> all() {

@@ -18,7 +18,7 @@ import java.util.Optional;
  *                                      only Valkey tells that to a node that it does not know
  * a claim of slots                     takes them from all claims with a lower config epoch
  * that the sender owns nothing         before 7.2 keeps its claim
- * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary
+ * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary, which may be itself
  * that a primary has become its own    on Redis from 7.2 on calls itself a primary, also if it is a replica by now: it has no
  * replica                              slots then, and goes on replicating
  * </pre>
@@ -108,9 +108,16 @@ final class FakeNodeTables {
 
     private void dropClaim(FakeNode node, FakeNode replica) {
         SlotSet claimed = node.heardSlots.remove(replica.id);
-        if (claimed != null && release.isAtLeast(Release.REDIS_7_2)) {
+        if (claimed == null || !release.isAtLeast(Release.REDIS_7_2)) {
+            return;
+        }
+        if (replica.primary.equals(Optional.of(node.id))) {
+            if (node.role == NodeRole.PRIMARY && !node.slots.containsAll(claimed)) {
+                node.own(node.slots.union(claimed));
+            }
+        } else {
             replica.primary
-                    .filter(primary -> node.known.contains(primary) && !primary.equals(node.id))
+                    .filter(node.known::contains)
                     .ifPresent(primary -> node.heardSlots.merge(primary, claimed, SlotSet::union));
         }
     }

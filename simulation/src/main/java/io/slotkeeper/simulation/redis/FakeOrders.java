@@ -35,6 +35,7 @@ public final class FakeOrders {
             case FENCE -> done(() -> node.fenced = true);
             case UNFENCE -> done(() -> node.fenced = false);
             case TAKE_SLOTS -> take((SlotOrder.TakeSlots) order, node, redis);
+            case DISOWN_SLOTS -> done(() -> node.own(node.slots.minus(((SlotOrder.DisownSlots) order).slots())));
             case BUMP_EPOCH ->
                 redis.commands().bumpEpochQuietly(node) > ((Order.BumpEpoch) order).above()
                         ? Result.DONE

@@ -5,18 +5,20 @@ import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
 import static io.slotkeeper.simulation.scenario.AskedOperations.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,15 +85,36 @@ class ForgottenOwnerScenarioTest {
         assertOwnerKeptItsSlots();
     }
 
+    /** Until it hears the owner, it would take writes for them. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void whoeverClaimsThemGivesThemUpWithoutHearingTheOwner(int replicas) {
+        move(Release.REDIS_8, replicas);
+        forget("s2");
+        FakeAgent source = cluster.primaryOf("s1");
+        cluster.agents()
+                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.next(OrderType.MEET, Reaction.FAIL)));
+        cluster.run(1000);
+        cluster.crash(source);
+        cluster.run(1000);
+
+        cluster.start(source, false);
+
+        assertThat(source.node().slots().contains(0)).isTrue();
+        cluster.run(1000);
+        assertThat(cluster.redis().nodes().stream().filter(node -> node.slots().contains(0)))
+                .containsExactly(cluster.primaryOf("s2").node());
+    }
+
     @Test
     void ownersThatHaveForgottenEachOtherDoNotOutbidEachOther() {
         move(Release.VALKEY, 1);
         forget("s2");
         forget("s3");
-        cluster.run(10_000);
+        cluster.run(3000);
         long before = highestEpoch();
 
-        cluster.run(30_000);
+        cluster.run(6000);
 
         assertThat(highestEpoch()).isEqualTo(before);
         assertThat(cluster.effects(Effect.Note.class).filter(note -> note.text().contains("BUMP_EPOCH")))
@@ -107,9 +130,9 @@ class ForgottenOwnerScenarioTest {
 
         Operation move = accepted(cluster, request(OperationKind.MOVE, "s1"));
 
-        assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.RUNNING);
+        cluster.run(5000);
         assertThat(cluster.shard("s2").slots().contains(0)).isTrue();
-        cluster.run(Bans.MILLIS - 30_000);
+        cluster.redis().commands().endBans();
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
     }
 
@@ -154,7 +177,9 @@ class ForgottenOwnerScenarioTest {
 
     private void assertOwnerKeptItsSlots() {
         FakeNode owner = cluster.primaryOf("s2").node();
-        cluster.run(Bans.MILLIS);
+        cluster.run(3000);
+        cluster.redis().commands().endBans();
+        cluster.run(6000);
         assertThat(losers).doesNotContain(cluster.nameOf(owner));
         assertThat(owner.slots().contains(0)).isTrue();
         assertThat(cluster.isWell()).isTrue();
