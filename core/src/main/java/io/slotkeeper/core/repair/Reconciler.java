@@ -249,8 +249,9 @@ public final class Reconciler {
             busyAgents.remove(node.agent());
             Map<RepairRule, Attempt> all =
                     attempts.computeIfAbsent(node.agent(), agent -> new EnumMap<>(RepairRule.class));
-            // An epoch that was taken has helped: the next one is for another claim.
-            boolean anew = !all.containsKey(rule) || (rule == RepairRule.BUMP_EPOCH && all.get(rule).done);
+            // A forgotten primary has to pass every epoch that others take, and must not be slower each time.
+            boolean anew = !all.containsKey(rule)
+                    || (rule == RepairRule.BUMP_EPOCH && all.get(rule).done && context.isBanned(node));
             int count = anew ? 1 : all.get(rule).count + 1;
             Attempt attempt = new Attempt(rule, outcome.done(), context.now().nanos(), count);
             if (order instanceof Order.BumpEpoch bump) {

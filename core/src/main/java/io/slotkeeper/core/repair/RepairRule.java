@@ -109,7 +109,7 @@ enum RepairRule {
             "did not know all nodes",
             "it was introduced to them",
             c -> c.reported().knownNodes() < c.expectedNodes()
-                    && c.reported().knownNodes() < c.nodesToMeet().count()
+                    && Repairs.knownAndUp(c) < c.nodesToMeet().count()
                     && c.mayMeet()
                     // A replica that finds copies held back gets its own up to a second later.
                     && !(c.isForming() && Repairs.holdsSyncInVain(c)),

@@ -44,6 +44,17 @@ final class Repairs {
         return new Order.Meet(c.nodesToMeet().map(Endpoint::of).toList());
     }
 
+    /** One that is down must not stand in for one that the node lacks. Those whose address another server has got are not counted anyway. */
+    static long knownAndUp(RepairCase c) {
+        List<NodeId> lost = c.reported().looseEnds().lostPeers();
+        return c.reported().knownNodes()
+                - c.nodesOfMap()
+                        .filter(node -> lost.contains(node.id()))
+                        .map(c.context()::sight)
+                        .filter(node -> !node.isUp() && !node.usurped() && !node.isSupplanted())
+                        .count();
+    }
+
     static Order meetPrimary(RepairCase c) {
         return new Order.Meet(List.of(Endpoint.of(c.shard().primary().node())));
     }

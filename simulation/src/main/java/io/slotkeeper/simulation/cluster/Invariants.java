@@ -99,13 +99,14 @@ public final class Invariants {
         require(version >= before, () -> coordinator.name() + " goes back from version " + before + " to " + version);
     }
 
+    /** No agent can keep a node from taking slots whose owner it has forgotten, see docs/safety.md. */
     private void checkOneWriter() {
         writers.clear();
         for (FakeNode node : cluster.redis().nodes()) {
             if (cluster.redis().acceptsWrites(node)) {
                 for (FakeNode other : writers) {
                     require(
-                            !other.slots.intersects(node.slots),
+                            !other.givenSlots().intersects(node.givenSlots()),
                             () -> "more than one node accepts writes for a slot: " + cluster.nameOf(other) + " and "
                                     + cluster.nameOf(node));
                 }

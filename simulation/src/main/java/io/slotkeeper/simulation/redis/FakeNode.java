@@ -47,6 +47,7 @@ public final class FakeNode {
     public NodeRole role = NodeRole.PRIMARY;
     public Optional<NodeId> primary = Optional.empty();
     public SlotSet slots = SlotSet.empty();
+    private SlotSet presumed = SlotSet.empty();
     private long slotsVersion;
     /** Replica: what it believes its primary to own; null while it was told nothing. */
     public SlotSet primarySlots;
@@ -304,7 +305,21 @@ public final class FakeNode {
     /** From now on it takes itself for the owner of these slots. */
     public void own(SlotSet owned) {
         slots = owned;
+        presumed = presumed.isEmpty() ? presumed : presumed.intersect(owned);
         slotsVersion++;
+    }
+
+    /** It takes slots by itself, because it knows no other owner. */
+    void presume(SlotSet nobodys) {
+        if (role == NodeRole.PRIMARY && !slots.containsAll(nobodys)) {
+            presumed = presumed.union(nobodys.minus(slots));
+            own(slots.union(nobodys));
+        }
+    }
+
+    /** Its slots without those that it has taken so. */
+    public SlotSet givenSlots() {
+        return presumed.isEmpty() ? slots : slots.minus(presumed);
     }
 
     /** Another number after every change of {@link #slots}. */

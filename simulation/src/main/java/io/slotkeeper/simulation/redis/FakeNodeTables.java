@@ -18,7 +18,7 @@ import java.util.Optional;
  *                                      only Valkey tells that to a node that it does not know
  * a claim of slots                     takes them from all claims with a lower config epoch
  * that the sender owns nothing         before 7.2 keeps its claim
- * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary, which may be itself
+ * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary, on Redis also to itself
  * that a primary has become its own    on Redis from 7.2 on calls itself a primary, also if it is a replica by now: it has no
  * replica                              slots then, and goes on replicating
  * </pre>
@@ -112,8 +112,8 @@ final class FakeNodeTables {
             return;
         }
         if (replica.primary.equals(Optional.of(node.id))) {
-            if (node.role == NodeRole.PRIMARY && !node.slots.containsAll(claimed)) {
-                node.own(node.slots.union(claimed));
+            if (release.promotesByHearsay()) {
+                node.presume(claimed);
             }
         } else {
             replica.primary
@@ -145,10 +145,7 @@ final class FakeNodeTables {
 
     /** A primary that starts with keys of slots takes those of which it knows no owner. */
     static void claimWhatIsNobodys(FakeNode node, SlotSet withKeys) {
-        SlotSet nobodys = node.heardSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus);
-        if (node.role == NodeRole.PRIMARY && !nobodys.isEmpty()) {
-            node.own(node.slots.union(nobodys));
-        }
+        node.presume(node.heardSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus));
     }
 
     /** Who a node thinks owns a slot. */

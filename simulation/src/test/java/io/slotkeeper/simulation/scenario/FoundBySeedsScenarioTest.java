@@ -32,6 +32,22 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.sent(Order.Fence.class)).hasSizeGreaterThanOrEqualTo(2);
     }
 
+    /** Two primaries with one config epoch settle it only when they know each other, and a move between them waits for that. */
+    @Test
+    void aNodeThatIsDownDoesNotStandInForOneThatIsForgotten() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent first = cluster.primaryOf("s1");
+        FakeAgent second = cluster.primaryOf("s2");
+        cluster.crash(cluster.replicasOf("s1").get(0));
+        cluster.run(1000);
+
+        cluster.redis().commands().forget(first.node(), second.node().id());
+
+        assertThat(cluster.runUntil(
+                        () -> first.node().known.contains(second.node().id()), 1000))
+                .isTrue();
+    }
+
     /** Its agent alone does not run: whoever answers anybody is replaced by nobody. */
     @Test
     void aPrimaryThatCanBeReachedAgainIsNotReplaced() {
