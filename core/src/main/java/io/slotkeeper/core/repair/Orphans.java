@@ -65,7 +65,8 @@ final class Orphans {
         for (Shard shard : context.state().map().shards()) {
             for (OpenSlotGroup mark : marksOf(shard)) {
                 SlotSet slots = mark.slots().minus(context.movingSlots());
-                slots.stream().forEach(slot -> note(slot, targetOf(shard, mark)));
+                Optional<String> target = targetOf(shard, mark);
+                slots.stream().forEach(slot -> note(slot, target));
                 open = open.union(slots);
             }
         }
