@@ -84,6 +84,10 @@ class ImportContractIT {
             return Optional.empty();
         }
 
+        long epoch() {
+            return Long.parseLong(real.clusterInfo("cluster_my_epoch"));
+        }
+
         private List<Object> entry(List<String> stateAndError) {
             return List.of(
                     "id",
@@ -143,6 +147,19 @@ class ImportContractIT {
                 .get(SlotOrder.SettleSlots.TAKEN);
     }
 
+    /** With the newer claim, as at the end of a task: else the source's gossip may take the slots back. */
+    private void handOver() {
+        Awaitility.await("the newer claim").until(() -> {
+            target.real.command("CLUSTER", "BUMPEPOCH");
+            return source.epoch() < target.epoch()
+                    && source.real.clusterInfo("cluster_current_epoch").equals("" + target.epoch());
+        });
+        SLOTS.stream().forEach(slot -> {
+            target.real.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
+            source.real.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
+        });
+    }
+
     private String marks() {
         return (String) target.real.command("CLUSTER", "NODES");
     }
@@ -160,10 +177,7 @@ class ImportContractIT {
         assertThat(MoveFigures.of(migrate(1).figures()).left()).isEqualTo(1);
         assertThat(target.heard).as("begun once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
 
-        SLOTS.stream().forEach(slot -> {
-            target.real.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
-            source.real.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
-        });
+        handOver();
         target.task = Optional.of(List.of("completed", ""));
         CommandReply done = migrate(1);
         assertThat(done.result()).isEqualTo(Result.DONE);
