@@ -13,6 +13,7 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServerOptions;
@@ -70,6 +71,38 @@ class LooseEndsIT {
             source.close();
             target.close();
             forgetsAndLoses(harness, sourceId, targetId);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    void keysAreCountedWhetherTheirSlotsAreMarkedOrNotAndNoMarkChanges(RedisBinary binary) {
+        try (AgentHarness harness = formed(binary);
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            for (int slot : List.of(7, 8)) {
+                source.command("SET", HashTags.forSlot(slot), "moved");
+                target.command("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", source.nodeId());
+                source.command(
+                        "MIGRATE",
+                        "127.0.0.1",
+                        "" + harness.redis.server(1).port(),
+                        HashTags.forSlot(slot),
+                        "0",
+                        "2000");
+            }
+            target.command("CLUSTER", "SETSLOT", "7", "STABLE");
+            target.command("CONFIG", "SET", "maxmemory", "1");
+
+            assertThat(harness.done(1, new SlotOrder.CountKeys(SlotSet.parse("0-1023")))
+                            .offset())
+                    .isEqualTo(2);
+            assertThat(harness.done(1, new SlotOrder.CountKeys(SlotSet.empty())).figures())
+                    .containsEntry(SlotOrder.CountKeys.KEYS, 0L)
+                    .containsKey(SlotOrder.CountKeys.MEMORY_LEFT);
+            assertThat((String) target.command("CLUSTER", "NODES"))
+                    .containsOnlyOnce("[")
+                    .contains("[8-<-" + source.nodeId() + "]");
         }
     }
 

@@ -119,4 +119,11 @@ public record ClusterNodeLine(
         });
         return open;
     }
+
+    /** The slots that it has marked as on their way in. */
+    public SlotSet imports() {
+        return OpenSlotGroup.all(openSlots.stream()
+                .filter(open -> open.direction() == Direction.IMPORTING)
+                .toList());
+    }
 }

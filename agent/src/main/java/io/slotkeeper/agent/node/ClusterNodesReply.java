@@ -2,7 +2,6 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.LooseEnds;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -91,10 +90,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     /** The slots that the node imports, without those that it takes for nobody's. */
     public SlotSet importedFromOwners() {
         SlotSet owned = lines.stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
-        return OpenSlotGroup.all(myself().openSlots().stream()
-                        .filter(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING)
-                        .toList())
-                .intersect(owned);
+        return myself().imports().intersect(owned);
     }
 
     /** Who owns which slots; nodes without slots are left out. */

@@ -49,27 +49,30 @@ public final class OpenSlotsHandler {
     private record Mark(int slot, Direction direction, NodeId peer) {}
 
     public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
-        List<Request> requests = new ArrayList<>(SlotCommands.count(order.slots()));
-        requests.add(AtomicSlotsHandler.COMMAND);
-        requests.add(INFO_MEMORY);
-        requests.add(NodeRequests.INFO_REPLICATION);
-        return node.ask(requests).map(replies -> {
-            int slots = order.slots().size();
-            List<NodeReply> counts = replies.subList(0, slots);
-            NodeReply command = replies.get(slots);
-            Outcome said = Outcome.ofReplies(counts);
-            long keys = counts.stream().mapToLong(NodeReply::number).sum();
-            long atomic = AtomicSlotsHandler.isAble(command) ? 1 : 0;
-            Map<String, Long> figures = new TreeMap<>();
-            figures.put(SlotOrder.CountKeys.KEYS, keys);
-            figures.put(SlotOrder.CountKeys.ATOMIC, atomic);
-            FreeMemory.parse(replies.get(slots + 1).text())
-                    .ifPresent(free -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, free.bytes()));
-            InfoReply replication = InfoReply.parse(replies.get(slots + 2).text());
-            HistoryFork.of(replication.text("master_replid"), replication.resumed())
-                    .ifPresent(fork -> figures.putAll(fork.toMap()));
-            return said.result() == Result.DONE ? Outcome.doneAt(keys).with(figures) : said;
-        });
+        return node.ask(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+                .compose(about -> count(order.slots(), AtomicSlotsHandler.takesSlots(about.get(0)))
+                        .map(counts -> counted(counts, about)));
+    }
+
+    private Future<List<NodeReply>> count(SlotSet slots, boolean hiding) {
+        if (slots.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        return hiding ? HiddenKeys.count(marks, slots) : node.ask(SlotCommands.count(slots));
+    }
+
+    private static Outcome counted(List<NodeReply> counts, List<NodeReply> about) {
+        Outcome said = Outcome.ofReplies(counts);
+        long keys = counts.stream().mapToLong(NodeReply::number).sum();
+        Map<String, Long> figures = new TreeMap<>();
+        figures.put(SlotOrder.CountKeys.KEYS, keys);
+        figures.put(SlotOrder.CountKeys.ATOMIC, AtomicSlotsHandler.isAble(about.get(0)) ? 1L : 0L);
+        FreeMemory.parse(about.get(1).text())
+                .ifPresent(free -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, free.bytes()));
+        InfoReply replication = InfoReply.parse(about.get(2).text());
+        HistoryFork.of(replication.text("master_replid"), replication.resumed())
+                .ifPresent(fork -> figures.putAll(fork.toMap()));
+        return said.result() == Result.DONE ? Outcome.doneAt(keys).with(figures) : said;
     }
 
     public Future<Outcome> close(SlotOrder.CloseSlots order, Permit permit) {

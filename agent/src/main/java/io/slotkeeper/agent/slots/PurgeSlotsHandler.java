@@ -169,10 +169,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
             }
             SlotSet owned = nodes.lines().stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
             // The node refuses a mark for a slot of its own, and that keeps its keys.
-            SlotSet marked = OpenSlotGroup.all(nodes.myself().openSlots().stream()
-                            .filter(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING)
-                            .toList())
-                    .minus(nodes.myself().slots());
+            SlotSet marked = nodes.myself().imports().minus(nodes.myself().slots());
             List<Saying> sayings = new ArrayList<>();
             for (int slot : slots) {
                 if (!owned.contains(slot)) {

@@ -29,6 +29,13 @@ final class ByHand implements AutoCloseable {
         migrate(keys(source, slot, keys));
     }
 
+    /** The same, and both nodes lose their marks at once. */
+    void strand(int slot, int keys) {
+        begin(slot, keys);
+        source.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
+        target.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
+    }
+
     /** Moves a slot with all of its keys. */
     void move(int slot) {
         begin(slot, KEYS_AT_ONCE);

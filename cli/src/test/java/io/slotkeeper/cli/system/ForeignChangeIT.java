@@ -87,12 +87,7 @@ class ForeignChangeIT {
     /** Nodes drop their marks when they forget each other, or are replaced by hand. */
     @Test
     void keysThatRedis8HidesComeBackWhenBothEndsHaveLostTheirMarks() {
-        Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
-        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
-        SystemOptions options = SystemOptions.of("hidden", 2, 0)
-                .withBinary(hiding.orElseThrow())
-                .inOneJvm();
-        try (SystemCluster cluster = SystemCluster.start(options);
+        try (SystemCluster cluster = hidingKeys("hidden");
                 SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(7), 20, 4);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
@@ -109,6 +104,27 @@ class ForeignChangeIT {
             awaitReverts(cluster, 0, 2);
             assertThat(data.differences()).isEmpty();
         }
+    }
+
+    /** Marks are read once a second; a failover can take them from both ends sooner. */
+    @Test
+    void aMoveKeepsKeysThatRedis8HidesThoughNoMarkWasEverSeen() {
+        try (SystemCluster cluster = hidingKeys("unseen");
+                SlotData data = new SlotData(cluster.addresses()).fill("u", MigrationIT.slots(), 4, 5);
+                ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            tool.strand(MigrationIT.slots().get(1), 3);
+
+            MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, "s2", 0));
+
+            assertThat(data.differences()).isEmpty();
+        }
+    }
+
+    private static SystemCluster hidingKeys(String name) {
+        Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
+        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        return SystemCluster.start(
+                SystemOptions.of(name, 2, 0).withBinary(hiding.orElseThrow()).inOneJvm());
     }
 
     private static void moveByHand(SystemCluster cluster, List<Integer> slots) {

@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
@@ -15,16 +16,14 @@ import java.util.Optional;
  */
 final class CopyMark {
     private final MigrationPort port;
-    private final SlotSet slots;
     /** The same place in each history that holds it, the newest first. */
     private final Deque<HistoryPoint> places = new ArrayDeque<>();
 
     private long epoch;
     private int questions;
 
-    CopyMark(MigrationPort port, SlotSet slots, Shard target) {
+    CopyMark(MigrationPort port, Shard target) {
         this.port = port;
-        this.slots = slots;
         this.epoch = target.epoch();
     }
 
@@ -51,7 +50,8 @@ final class CopyMark {
         }
         epoch = target.epoch();
         questions++;
-        port.order(target.primary(), target.id(), new SlotOrder.CountKeys(slots), WindowRun.ORDER_MILLIS, result -> {
+        Order question = new SlotOrder.CountKeys(SlotSet.empty());
+        port.order(target.primary(), target.id(), question, WindowRun.ORDER_MILLIS, result -> {
             questions--;
             HistoryFork.of(result.figures()).ifPresent(this::pass);
         });

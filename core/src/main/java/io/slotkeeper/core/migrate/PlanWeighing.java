@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ScanFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class PlanWeighing {
             then.accept(OptionalLong.empty());
             return;
         }
-        Order order = new SlotOrder.CountKeys(Scout.first(move.slots(), 1));
+        Order order = new SlotOrder.CountKeys(SlotSet.empty());
         port.order(
                 target.get().primary(),
                 target.get().id(),

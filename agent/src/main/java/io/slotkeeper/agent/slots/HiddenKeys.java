@@ -1,0 +1,53 @@
+package io.slotkeeper.agent.slots;
+
+import io.slotkeeper.agent.node.ClusterNodeLine;
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.slot.SlotSet;
+import io.vertx.core.Future;
+import io.vertx.redis.client.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Redis 8.4 counts no key of a slot that it neither owns nor imports, and a move would delete such keys as copies. So each of those slots is marked
+ * for the moment of its count. The mark names the node itself, which it knows whomever it has forgotten. No transaction: a full server may refuse one.
+ */
+final class HiddenKeys {
+    /** SETSLOT, COUNTKEYSINSLOT, SETSLOT. */
+    private static final int STEPS = 3;
+
+    private HiddenKeys() {}
+
+    /** A reply for each slot, in no order: the number of its keys, or why they cannot be seen. */
+    static Future<List<NodeReply>> count(NodeCommands node, SlotSet slots) {
+        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+            if (reply.isError()) {
+                return Future.succeededFuture(List.of(reply));
+            }
+            ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
+            SlotSet hidden = slots.minus(self.slots()).minus(self.imports());
+            List<Request> requests = new ArrayList<>();
+            hidden.stream().forEach(slot -> {
+                requests.add(SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, self.id()));
+                requests.add(SlotCommands.count(slot));
+                requests.add(SlotCommands.close(slot));
+            });
+            requests.addAll(SlotCommands.count(slots.minus(hidden)));
+            return node.run(requests).map(replies -> counts(replies, hidden.size()));
+        });
+    }
+
+    private static List<NodeReply> counts(List<NodeReply> replies, int marked) {
+        List<NodeReply> counts = new ArrayList<>(replies.subList(STEPS * marked, replies.size()));
+        IntStream.range(0, marked).forEach(i -> {
+            NodeReply mark = replies.get(STEPS * i);
+            counts.add(mark.isError() ? mark : replies.get(STEPS * i + 1));
+        });
+        return counts;
+    }
+}
