@@ -139,7 +139,7 @@ final class Handlers {
         on(OrderType.DISCLOSE, Order.Disclose.class, (order, permit) -> declared.disclose()
                 .map(own -> Outcome.doneWith(own.toText())));
         on(OrderType.FORGET, Order.Forget.class, forget);
-        on(OrderType.RETIRE, Order.Retire.class, new RetireHandler(node));
+        on(OrderType.RETIRE, Order.Retire.class, new RetireHandler(node, fence));
         on(OrderType.DISCLAIM, Order.Disclaim.class, new DisclaimHandler(node));
         on(OrderType.DRILL, Order.Drill.class, new DrillHandler(vertx, options.name(), options.drills(), node));
         on(OrderType.LOOK, Order.Look.class, new LookHandler(visitor));

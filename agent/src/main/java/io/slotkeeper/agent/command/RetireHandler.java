@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
@@ -9,15 +10,26 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
+import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes the node out of its cluster. Data that might be the only copy stays: a primary with keys is left as it is. */
 final class RetireHandler implements OrderHandler<Order.Retire> {
-    private final NodeWatch node;
+    private static final Logger LOG = LoggerFactory.getLogger(RetireHandler.class);
 
-    RetireHandler(NodeWatch node) {
+    /** Redis 6.2 refuses the first. */
+    private static final List<Request> ERASE =
+            List.of(NodeRequests.of("FUNCTION", "FLUSH"), NodeRequests.of("FLUSHALL"), NodeRequests.of("SAVE"));
+
+    private final NodeWatch node;
+    private final WriteFence fence;
+
+    RetireHandler(NodeWatch node, WriteFence fence) {
         this.node = node;
+        this.fence = fence;
     }
 
     @Override
@@ -29,7 +41,7 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
                         "the node cannot be used: " + node.state().problem().text());
             }
             if (isAlone(view.get())) {
-                return Future.succeededFuture(Outcome.DONE.read());
+                return erase();
             }
             boolean primary = view.get().role() == NodeRole.PRIMARY;
             if (primary && !view.get().slots().isEmpty()) {
@@ -45,10 +57,28 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
 
     private Future<Outcome> reset() {
         return node.runAndRead(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
-                .map(replies ->
+                .compose(replies ->
                         node.state().view().filter(RetireHandler::isAlone).isPresent()
-                                ? Outcome.DONE.read()
-                                : Outcome.ofReplies(replies).read());
+                                ? erase()
+                                : Future.succeededFuture(
+                                        Outcome.ofReplies(replies).read()));
+    }
+
+    /**
+     * A reset empties the memory only. As the primary of another shard the node would add to its old append-only file, or start from its old dump:
+     * keys would be back that were deleted long ago, and old values.
+     */
+    private Future<Outcome> erase() {
+        return fence.bypass(ERASE).map(replies -> {
+            replies.stream()
+                    .skip(1)
+                    .filter(NodeReply::isError)
+                    .findFirst()
+                    .ifPresent(refusal -> LOG.warn(
+                            "The node has left its cluster, but its files may still hold keys: {} Stop it and delete them before it is used again.",
+                            refusal.error()));
+            return Outcome.DONE.read();
+        });
     }
 
     private static boolean isAlone(NodeView view) {

@@ -82,6 +82,14 @@ final class WriteFence {
                 });
     }
 
+    /** Writes to a node that has no slots, and so no other writers, whatever replicas it lacks. Returns the reply to each write. */
+    Future<List<NodeReply>> bypass(List<Request> writes) {
+        List<Request> requests = new ArrayList<>(List.of(set("0")));
+        requests.addAll(writes);
+        requests.add(set(guardian.isFenced() ? settings.fenced() : settings.unfenced()));
+        return node.runAndRead(requests).map(replies -> replies.subList(1, 1 + writes.size()));
+    }
+
     private static Request set(String value) {
         return NodeRequests.configSet(NodeSettings.MIN_REPLICAS, value);
     }

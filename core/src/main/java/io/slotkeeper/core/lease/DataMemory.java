@@ -49,6 +49,10 @@ public final class DataMemory {
             outlived = Math.max(outlived, epoch);
         } else if (order instanceof Order.Unfence) {
             outlived = Math.max(outlived, epoch - 1);
+        } else if (order instanceof Order.Retire) {
+            // Its next shard counts elections of its own.
+            election = 0;
+            outlived = 0;
         }
     }
 

@@ -226,7 +226,7 @@ public sealed interface Order
     record Release(NodeConfig former) implements Order {}
 
     /**
-     * {@code CLUSTER RESET SOFT}: the node leaves its cluster and forgets all others; a replica loses its keys. Refused by a
+     * {@code CLUSTER RESET SOFT}: the node leaves its cluster and forgets all others; a replica loses its keys, and its files are emptied. Refused by a
      * primary that owns slots or holds keys.
      */
     record Retire() implements Order {}

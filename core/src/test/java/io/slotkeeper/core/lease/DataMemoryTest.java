@@ -48,6 +48,16 @@ class DataMemoryTest {
                 .isEqualTo(HISTORY + ":5:3");
     }
 
+    @Test
+    void aNodeTakesNoElectionIntoItsNextShard() {
+        DataMemory memory = new DataMemory();
+        memory.ordered(new Order.AllowSync(), 9);
+        memory.ordered(new Order.Unfence(), 11);
+        memory.ordered(new Order.Retire(), 0);
+        memory.ordered(new Order.AllowSync(), 2);
+        assertThat(memory.next(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:1");
+    }
+
     /** Both nodes may die in the next moment, and then only the data tells whose counts. */
     @Test
     void aPrimaryThatGoesOnAfterAnotherElectionNotesThatSoon() {
