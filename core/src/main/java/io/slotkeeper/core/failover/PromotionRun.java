@@ -242,6 +242,7 @@ abstract class PromotionRun {
             boolean shared = context.configEpochs().isShared(view, node)
                     || (node.id().equals(former.id()) && (isServedWith(claim) || mayBeTaken(node, claim)));
             boolean unknown = takesSlots
+                    || mayInheritClaims()
                     || node.view().isEmpty()
                     || context.configEpochs().mayHaveRisen(node.id());
             if (node.id().equals(former.id()) ? unknown : followsAnother && node.agentLost()) {
@@ -253,6 +254,20 @@ abstract class PromotionRun {
             }
         });
         return formers;
+    }
+
+    /**
+     * A former primary that starts again claims what it holds of a forgotten owner's slots. Redis gives that claim to the successor, whose config epoch
+     * the owner has yet to pass: the owner would delete its keys.
+     */
+    private boolean mayInheritClaims() {
+        return election.kind() == ElectionKind.FAILOVER
+                && context.sight(candidate)
+                        .view()
+                        .filter(view -> view.spreadsBans() && !view.mayBeValkey())
+                        .isPresent()
+                && context.state().map().shards().stream()
+                        .anyMatch(other -> !other.id().equals(shard.id()) && context.isBanned(other.primary()));
     }
 
     /** Whether another shard's primary has that config epoch, also one that was promoted a moment ago and has not been looked at since. */

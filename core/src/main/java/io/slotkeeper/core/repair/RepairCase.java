@@ -105,13 +105,23 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * Who is to know whom: all that are up, but a former primary that would win against its successor. Of one that is not heard
+     * Who is to know whom: all that are up, but a former primary that would win against its successor, or hand it the slots of others. Of one that is not heard
      * nobody knows whether it would.
      */
     Stream<Node> nodesToMeet() {
         return company().flatMap(other -> other.nodes()
                 .filter(node -> !context.configEpochs().isDangerous(context.view(other), node.id())
-                        && context.sight(node).isUp()));
+                        && context.sight(node).isUp()
+                        && (node.equals(other.primary()) || !claimsSlotsOfForgotten(node))));
+    }
+
+    private boolean claimsSlotsOfForgotten(Node node) {
+        NodeSight claimant = context.sight(node);
+        return claimant.isUpAs(NodeRole.PRIMARY)
+                && context.state().map().shards().stream()
+                        .filter(other -> other.node(node.id()).isEmpty() && context.isBanned(other.primary()))
+                        .anyMatch(other -> other.slots()
+                                .intersects(claimant.view().orElseThrow().slots()));
     }
 
     /**

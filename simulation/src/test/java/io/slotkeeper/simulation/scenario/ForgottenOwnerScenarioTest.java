@@ -9,6 +9,7 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -57,6 +58,54 @@ class ForgottenOwnerScenarioTest {
         assertOwnerKeptItsSlots();
     }
 
+    /** The successor gets all that its former primary has claimed, with the config epoch of the takeover. */
+    @ParameterizedTest(name = "back after {0} ms, introductions fail: {1}")
+    @CsvSource({"50, true", "150, true", "400, true", "50, false", "150, false", "400, false"})
+    void norDoesASuccessorWhoseFormerPrimaryIsBackBeforeTheOwnerHasANewerClaim(int millis, boolean apart) {
+        move(Release.REDIS_8, 1);
+        forget("s2");
+        FakeAgent source = cluster.primaryOf("s1");
+        FakeAgent owner = cluster.primaryOf("s2");
+        if (apart) {
+            keepThemApart();
+        }
+        assertThat(cluster.runUntil(
+                        () -> !source.node().known.contains(owner.node().id()), 5000))
+                .isTrue();
+        IntStream.range(0, 3).forEach(i -> owner.next(OrderType.BUMP_EPOCH, Reaction.LOST));
+        source.next(OrderType.DISOWN_SLOTS, Reaction.LOST);
+        cluster.crash(source);
+        cluster.run(millis);
+
+        cluster.start(source, false);
+
+        assertThat(source.node().slots().contains(0)).isTrue();
+        assertOwnerKeptItsSlots();
+    }
+
+    @Test
+    void nobodyIsIntroducedToAFormerPrimaryWhileItClaimsThem() {
+        move(Release.REDIS_8, 1);
+        cluster.replicasOf("s2").forEach(cluster::crash);
+        forget("s2");
+        keepThemApart();
+        FakeAgent source = cluster.primaryOf("s1");
+        IntStream.range(0, 20).forEach(i -> source.next(OrderType.DISOWN_SLOTS, Reaction.LOST));
+        cluster.crash(source);
+        cluster.run(500);
+        int before = cluster.sent(Order.Meet.class).size();
+
+        cluster.start(source, false);
+
+        cluster.run(1500);
+        assertThat(source.node().slots().contains(0)).isTrue();
+        assertThat(cluster.sent(Order.Meet.class).stream()
+                        .skip(before)
+                        .flatMap(send -> ((Order.Meet) send.command().order()).peers().stream()))
+                .isNotEmpty()
+                .noneMatch(peer -> peer.id().equals(source.node().id()));
+    }
+
     @Test
     void norWhileTwoOwnersAreForgotten() {
         move(Release.VALKEY, 1);
@@ -92,9 +141,7 @@ class ForgottenOwnerScenarioTest {
         move(Release.REDIS_8, replicas);
         forget("s2");
         FakeAgent source = cluster.primaryOf("s1");
-        cluster.agents()
-                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.next(OrderType.MEET, Reaction.FAIL)));
-        cluster.run(1000);
+        keepThemApart();
         cluster.crash(source);
         cluster.run(1000);
 
@@ -162,6 +209,12 @@ class ForgottenOwnerScenarioTest {
                         cluster.primaryOf("s4").node(),
                         cluster.primaryOf(shard).node().id());
         cluster.run(3000);
+    }
+
+    private void keepThemApart() {
+        cluster.agents()
+                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.next(OrderType.MEET, Reaction.FAIL)));
+        cluster.run(1000);
     }
 
     /** In a moment in which it does not know the owner. */
