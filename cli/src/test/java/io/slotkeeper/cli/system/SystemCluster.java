@@ -271,7 +271,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     }
 
     /** As a supervisor does, again and again: an agent kills a node whose fence is not confirmed in time, even one that has just started. */
-    private void startMissing() {
+    void startMissing() {
         agents.startMissing();
         coordinators.startMissing();
     }

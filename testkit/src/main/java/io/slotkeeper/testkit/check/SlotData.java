@@ -40,7 +40,7 @@ public final class SlotData implements AutoCloseable {
 
     private static final CommandObjects COMMANDS = new ClusterCommandObjects(RedisProtocol.RESP3);
 
-    private final UnifiedJedis cluster;
+    private UnifiedJedis cluster;
     private final Map<String, Held> written = new LinkedHashMap<>();
 
     /**
@@ -77,6 +77,13 @@ public final class SlotData implements AutoCloseable {
     /** For a server that is in no cluster. */
     public static SlotData onServer(HostAndPort server) {
         return new SlotData(RedisClient.create(server));
+    }
+
+    /** Asks one of these nodes for the slot map: a node that has left the cluster redirects nobody. */
+    public void reconnect(List<HostAndPort> nodes) {
+        UnifiedJedis fresh = RedisClusterClient.create(Set.copyOf(nodes));
+        cluster.close();
+        cluster = fresh;
     }
 
     /** Writes keys of all types, of which every third expires in a day. */

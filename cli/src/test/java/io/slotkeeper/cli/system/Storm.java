@@ -1,0 +1,205 @@
+package io.slotkeeper.cli.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.check.SlotData;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A cluster of three shards with keys in them, whose hosts fail at random, for as many rounds as were asked for. */
+final class Storm implements AutoCloseable {
+    private static final String ROUNDS = "slotkeeper.storm.rounds";
+    private static final String FAULTS = "slotkeeper.storm.faults";
+    private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
+    private static final String ATOMIC = "slotkeeper.storm.atomic";
+    private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
+
+    /** After so long Valkey introduces itself to those that have forgotten it. */
+    private static final int NODE_TIMEOUT_MILLIS = 2000;
+
+    enum Fault {
+        CRASH,
+        REBOOT,
+        REBOOT_OF_REPLICA,
+        FREEZE,
+        CRASH_WITH_LEADER,
+        /** All nodes have been told to forget the primary at the other end of the move. */
+        CRASH_BESIDE_FORGOTTEN,
+        SWITCHOVER
+    }
+
+    /** A shard and the agents of its nodes, at one moment. */
+    record Hosts(String shard, String primary, String replica) {}
+
+    private final Random random = new Random();
+    private final List<Fault> faults = Stream.of(Fault.values())
+            .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
+            .toList();
+    private final SystemCluster cluster;
+    private final SlotData data;
+    private final List<Integer> slots;
+    private OptionalLong forgottenNanos = OptionalLong.empty();
+
+    /** @param slots those that will move */
+    Storm(String name, List<Integer> slots) {
+        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
+        this.slots = slots;
+        this.cluster = SystemCluster.start(SystemOptions.of(name, 3, 1)
+                .withAgentsApart()
+                .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
+                .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
+        this.data = new SlotData(cluster.addresses());
+    }
+
+    SystemCluster cluster() {
+        return cluster;
+    }
+
+    /** The logs of the nodes are kept if a round fails. */
+    void blow(IntConsumer round) throws IOException {
+        List<Integer> everywhere =
+                IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
+        data.fill("stays", everywhere, 2, 1).fill("moves", slots, 5, 1);
+        try {
+            IntStream.rangeClosed(1, Integer.getInteger(ROUNDS)).forEach(round);
+        } catch (AssertionError | RuntimeException e) {
+            cluster.keepLogsOfNodes();
+            throw e;
+        }
+    }
+
+    /** Some nodes of a shard save, and then keys change: so it shows when an older copy of one comes back. */
+    void age(String shard, int round) {
+        for (String node : List.of(cluster.primary(shard), any(cluster.replicas(shard)))) {
+            try (RedisProbe probe = cluster.probe(node)) {
+                if (random.nextBoolean()) {
+                    Await.asserted(SystemCluster.SOON, () -> probe.command("SAVE"));
+                }
+            }
+        }
+        Await.asserted(SystemCluster.START, () -> {
+            reconnect();
+            data.delete("turns" + (round + 1) % 2);
+            data.fill("turns" + round % 2, slots, 1, round).fill("changes", slots, 1, round);
+        });
+        cluster.shards().forEach(cluster::awaitReplicated);
+    }
+
+    /** Nodes may not know each other for a minute. */
+    void assertAllThere() {
+        Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
+            reconnect();
+            assertThat(data.differences()).isEmpty();
+        });
+    }
+
+    private void reconnect() {
+        data.reconnect(cluster.shards().stream()
+                .map(shard -> cluster.server(cluster.primary(shard)).address())
+                .toList());
+    }
+
+    Hosts hosts(String shard) {
+        return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard).get(0));
+    }
+
+    Fault anyFault() {
+        return any(faults);
+    }
+
+    /** @param other the other end of a move */
+    void strike(Fault fault, Hosts hosts, Hosts other) {
+        switch (fault) {
+            case CRASH -> crash(hosts.primary);
+            case REBOOT -> reboot(hosts.primary);
+            case REBOOT_OF_REPLICA -> reboot(hosts.replica);
+            case FREEZE -> freeze(hosts.primary);
+            case CRASH_WITH_LEADER -> {
+                cluster.coordinator().kill9();
+                cluster.restartCoordinator();
+                crash(hosts.primary);
+                cluster.awaitCoordinator();
+            }
+            case CRASH_BESIDE_FORGOTTEN -> {
+                forget(other.primary, hosts.primary);
+                crash(cluster.primary(hosts.shard));
+            }
+            case SWITCHOVER -> cluster.cli("switchover", hosts.shard);
+        }
+    }
+
+    /** Waits until nobody has to forget a node any more that {@link Fault#CRASH_BESIDE_FORGOTTEN} has named. */
+    void outlastBans() {
+        forgottenNanos.ifPresent(since -> Await.pass(since, Duration.ofMillis(Bans.MILLIS)));
+    }
+
+    private void forget(String forgotten, String node) {
+        String id = cluster.nodeId(forgotten);
+        try (RedisProbe probe = cluster.probe(node)) {
+            Await.asserted(SystemCluster.START, () -> probe.command("CLUSTER", "FORGET", id));
+        }
+        forgottenNanos = OptionalLong.of(System.nanoTime());
+        pass(2 * NODE_TIMEOUT_MILLIS);
+    }
+
+    private void crash(String node) {
+        cluster.server(node).kill9();
+        pass(any(DOWN_MILLIS));
+    }
+
+    /** The node is back long before its agent. */
+    private void reboot(String node) {
+        cluster.agent(node).kill9();
+        crash(node);
+        cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
+        try (RedisProbe probe = cluster.probe(node)) {
+            probe.command("CONFIG", "SET", "cluster-node-timeout", Integer.toString(NODE_TIMEOUT_MILLIS));
+        }
+        pass(2 * NODE_TIMEOUT_MILLIS);
+    }
+
+    private void freeze(String node) {
+        cluster.agent(node).freeze();
+        cluster.server(node).sigstop();
+        pass(any(DOWN_MILLIS));
+        cluster.server(node).sigcont();
+        cluster.agent(node).thaw();
+    }
+
+    <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    <T> List<T> shuffled(List<T> all) {
+        List<T> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled, random);
+        return shuffled;
+    }
+
+    /** When a fault comes is part of it. */
+    void passUpTo(int millis) {
+        pass(random.nextInt(millis));
+    }
+
+    private static void pass(int millis) {
+        Await.pass(System.nanoTime(), Duration.ofMillis(millis));
+    }
+
+    @Override
+    public void close() {
+        try (cluster) {
+            data.close();
+        }
+    }
+}
