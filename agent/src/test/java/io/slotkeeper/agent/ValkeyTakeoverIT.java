@@ -108,6 +108,17 @@ class ValkeyTakeoverIT {
         assertThat(harness.view(0).keys()).isEqualTo(1);
     }
 
+    /** Three commands for each, in one transaction: far more than the client library leaves unanswered. */
+    @Test
+    void theTargetOfAllSlotsTakesOver() {
+        List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
+
+        promote(new Order.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+
+        assertThat(harness.view(3).keys()).isEqualTo(1);
+        assertThat(harness.view(3).looseEnds().open()).isEqualTo(SlotSet.all());
+    }
+
     @Test
     void aUserWithoutScriptsTakesOverAllTheSame() {
         try (RedisProbe replica = probe(3)) {

@@ -62,8 +62,6 @@ public final class NodeConnection implements NodeCommands {
     static final long FAILOVER_MILLIS = 50;
     /** A timer of 1 ms takes several on a busy machine, and a process dies within some attempts. */
     private static final int ATTEMPTS_AT_ONCE = 10;
-    /** Orders about many slots have several for each. */
-    private static final int MOST_REQUESTS = 16_384;
 
     private final Vertx vertx;
     private final RedisAddress address;
@@ -71,7 +69,7 @@ public final class NodeConnection implements NodeCommands {
     private final AgentTiming timing;
     private final Listener listener;
     private Redis client;
-    private RedisConnection connection;
+    private Pipeline connection;
     /** Grows with every transition; callbacks of an earlier one are ignored. */
     private long phase;
 
@@ -151,7 +149,7 @@ public final class NodeConnection implements NodeCommands {
 
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
-        RedisConnection current = connection;
+        Pipeline current = connection;
         if (current == null) {
             return Future.failedFuture(
                     new NodeLostException(false, "there is no connection to the node at " + address));
@@ -164,19 +162,18 @@ public final class NodeConnection implements NodeCommands {
         int[] missing = {requests.size()};
         for (int i = 0; i < replies.length; i++) {
             int index = i;
-            current.send(requests.get(i))
-                    .map(NodeReply::of)
-                    .otherwise(this::errorReply)
-                    .onComplete(result -> {
-                        if (result.failed()) {
-                            promise.tryFail(result.cause());
-                        } else {
-                            replies[index] = result.result();
-                            if (--missing[0] == 0) {
-                                promise.tryComplete(List.of(replies));
-                            }
-                        }
-                    });
+            current.send(requests.get(i), answer -> {
+                if (answer.failed() && !isOfNode(answer.cause())) {
+                    promise.tryFail(lost());
+                    return;
+                }
+                replies[index] = answer.succeeded()
+                        ? NodeReply.of(answer.result())
+                        : NodeReply.error(String.valueOf(answer.cause()));
+                if (--missing[0] == 0) {
+                    promise.tryComplete(List.of(replies));
+                }
+            });
         }
         return promise.future();
     }
@@ -184,24 +181,22 @@ public final class NodeConnection implements NodeCommands {
     /** The client library gives up all answers when one is an error, so each question is asked by itself then. */
     @Override
     public Future<List<NodeReply>> ask(List<Request> questions) {
-        RedisConnection current = connection;
-        if (current == null || questions.size() < 2) {
+        Pipeline current = connection;
+        if (current == null || questions.size() < 2 || !current.hasRoomFor(questions.size())) {
             return run(questions);
         }
         return current.batch(questions)
                 .map(answers -> answers.stream().map(NodeReply::of).toList())
-                .recover(cause -> {
-                    errorReply(cause);
-                    return run(questions);
-                });
+                .recover(cause -> isOfNode(cause) ? run(questions) : Future.failedFuture(lost()));
     }
 
-    private NodeReply errorReply(Throwable cause) {
-        // An error of Redis is a Response; the client's own errors are written without a space.
-        if (cause instanceof Response response && !String.valueOf(response).startsWith("CONNECTION_CLOSED")) {
-            return NodeReply.error(String.valueOf(response));
-        }
-        throw new NodeLostException(true, "the connection to the node at " + address + " broke");
+    /** An error of Redis is a Response; the client's own errors are written without a space. */
+    private static boolean isOfNode(Throwable cause) {
+        return cause instanceof Response response && !String.valueOf(response).startsWith("CONNECTION_CLOSED");
+    }
+
+    private NodeLostException lost() {
+        return new NodeLostException(true, "the connection to the node at " + address + " broke");
     }
 
     private void connect() {
@@ -238,7 +233,7 @@ public final class NodeConnection implements NodeCommands {
     private void opened(RedisConnection fresh) {
         long current = ++phase;
         connectingSince = 0;
-        connection = fresh;
+        connection = new Pipeline(fresh);
         fresh.endHandler(end -> ended(current));
         fresh.exceptionHandler(failure -> ended(current));
         listener.connected();
@@ -328,7 +323,7 @@ public final class NodeConnection implements NodeCommands {
                         .setConnectionString(address.connectionString(tls.isPresent()))
                         .setProtocolNegotiation(saysHello)
                         .setPreferredProtocolVersion(ProtocolVersion.RESP2)
-                        .setMaxWaitingHandlers(MOST_REQUESTS)
+                        .setMaxWaitingHandlers(Pipeline.CAPACITY)
                         .setNetClientOptions(tls.map(files -> files.secure(net)).orElse(net)));
     }
 }
