@@ -68,8 +68,14 @@ final class ClassArchive {
     /** Waits until it is written, and puts it in the place of the one before. */
     void await() {
         try {
-            if (!writer.waitFor(WRITING_SECONDS, TimeUnit.SECONDS) || writer.exitValue() != 0) {
+            if (!writer.waitFor(WRITING_SECONDS, TimeUnit.SECONDS)) {
                 writer.destroyForcibly();
+                throw failure(
+                        file,
+                        "java -Xshare:dump has not ended within " + WRITING_SECONDS + " s; is the machine busy?",
+                        null);
+            }
+            if (writer.exitValue() != 0) {
                 throw failure(file, "java -Xshare:dump has failed; is there room for 100 MB?", null);
             }
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
