@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * The order of a takeover and of the commands that give a replica further slots. Valkey deletes the keys of all slots that it neither owns nor
- * imports in that moment, so it gets them before. A replica takes no marks: those that it is only to import are lent to it within the transaction,
+ * imports in that moment, and Redis 8.4 some of them, so these get them before. A replica takes no marks: those that it is only to import are lent to it within the transaction,
  * at whose end it tells the others what it owns.
  */
 final class TakeoverCommands {
@@ -34,7 +34,9 @@ final class TakeoverCommands {
         requests.addAll(SlotCommands.inParts("ADDSLOTS", lent));
         requests.addAll(SlotCommands.inParts("DELSLOTS", slots.get().disowned()));
         requests.addAll(SlotCommands.inParts("ADDSLOTS", slots.get().added()));
-        requests.add(valkey.isPresent() ? requests.size() : 0, takeover);
+        boolean deletes = valkey.isPresent()
+                || node.state().view().filter(NodeView::mayTrimAtTakeover).isPresent();
+        requests.add(deletes ? requests.size() : 0, takeover);
         requests.addAll(SlotCommands.inParts("DELSLOTS", lent));
         return requests;
     }

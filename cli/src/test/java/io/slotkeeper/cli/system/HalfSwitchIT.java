@@ -10,14 +10,15 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -40,11 +41,13 @@ class HalfSwitchIT implements PrintLogs.Source {
         DIES_WITH_THE_SOURCE
     }
 
-    @BeforeEach
-    void start() {
-        RedisBinary binary = RedisBinary.find();
-        assumeTrue(binary.major() >= 7 && !binary.isValkey(), "needs Redis 7 or later, to deny a subcommand");
-        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, 1).inOneJvm());
+    private void start(RedisBinary server) {
+        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, 1)
+                .withBinary(server)
+                .withCoordinatorFlags("--migrate-atomic")
+                .inOneJvm());
+        fill(cluster.primary("s1"), MOVING);
+        fill(cluster.primary("s2"), STAYING);
     }
 
     @AfterEach
@@ -62,11 +65,12 @@ class HalfSwitchIT implements PrintLogs.Source {
     @ParameterizedTest
     @EnumSource
     void theMoveEndsWithAllKeys(Fate fate) {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(binary.major() >= 7 && !binary.isValkey(), "needs Redis 7 or later, to deny a subcommand");
+        start(binary);
         String source = cluster.primary("s1");
         String target = cluster.primary("s2");
         String replica = cluster.replicas("s2").get(0);
-        fill(source, MOVING);
-        fill(target, STAYING);
         String operation = switchByHalf(source, target);
 
         switch (fate) {
@@ -76,6 +80,37 @@ class HalfSwitchIT implements PrintLogs.Source {
         }
         writeAsSoonAsPossible(target, replica);
 
+        assertEndsWithAllKeys(operation);
+    }
+
+    /** A replica of Redis 8.4 remembers the last slots that its primary gave away by itself. Its takeover deletes their keys, unless it owns them. */
+    @ParameterizedTest(name = "the source has given it away: {0}")
+    @ValueSource(booleans = {true, false})
+    void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
+        Optional<RedisBinary> server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
+        assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        start(server.orElseThrow());
+        for (String shard : List.of("s2", "s1")) {
+            CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
+            assertThat(moved.code()).as(moved.toString()).isZero();
+        }
+        String source = cluster.primary("s1");
+        String target = cluster.primary("s2");
+        String replica = cluster.replicas("s2").get(0);
+        String operation = given ? switchByHalf(source, target) : handOverUnswitched(source, target);
+
+        kill(target);
+
+        Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s2")
+                .equals(replica));
+        try (RedisProbe from = cluster.probe(source)) {
+            from.command("ACL", "SETUSER", "default", "+@all");
+        }
+        writeAsSoonAsPossible(replica);
+        assertEndsWithAllKeys(operation);
+    }
+
+    private void assertEndsWithAllKeys(String operation) {
         Await.until(
                 SystemCluster.SOON,
                 () -> cluster.rest().get(operation).toString(),
@@ -143,19 +178,41 @@ class HalfSwitchIT implements PrintLogs.Source {
     private String switchByHalf(String source, String target) {
         try (RedisProbe from = cluster.probe(source);
                 RedisProbe to = cluster.probe(target)) {
-            Rest.Answer begun = cluster.rest()
-                    .post(
-                            "/v1/operations",
-                            "{\"kind\":\"move\",\"slots\":\"" + SLOT + "\",\"shard\":\"s2\",\"keysPerSecond\":30}");
-            Await.until(SystemCluster.SOON, () -> "the first copies of " + begun, () -> !to.command(
-                            "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
-                    .equals(0L));
-            to.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+            String operation = beginToMove(to);
+            refuseToSwitch(to);
             assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
             Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> from.command("GET", KEY))
                     .hasMessageContaining("MOVED"));
             assertThatThrownBy(() -> to.command("GET", KEY)).hasMessageContaining("MOVED");
-            return "/v1/operations/" + begun.body().path("id").asLong();
+            return operation;
         }
+    }
+
+    /** The same when only the log has changed the owner. */
+    private String handOverUnswitched(String source, String target) {
+        try (RedisProbe from = cluster.probe(source);
+                RedisProbe to = cluster.probe(target)) {
+            String operation = beginToMove(to);
+            Stream.of(from, to).forEach(HalfSwitchIT::refuseToSwitch);
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
+            return operation;
+        }
+    }
+
+    /** Returns the path of the operation, when the first copies are at the target. */
+    private String beginToMove(RedisProbe target) {
+        Rest.Answer begun = cluster.rest()
+                .post(
+                        "/v1/operations",
+                        "{\"kind\":\"move\",\"slots\":\"" + SLOT + "\",\"shard\":\"s2\",\"keysPerSecond\":30}");
+        Await.until(SystemCluster.SOON, () -> "the first copies of " + begun, () -> !target.command(
+                        "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
+                .equals(0L));
+        return "/v1/operations/" + begun.body().path("id").asLong();
+    }
+
+    private static void refuseToSwitch(RedisProbe node) {
+        node.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
     }
 }

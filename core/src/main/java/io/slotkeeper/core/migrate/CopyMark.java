@@ -16,14 +16,16 @@ import java.util.Optional;
  */
 final class CopyMark {
     private final MigrationPort port;
+    private final SlotSet slots;
     /** The same place in each history that holds it, the newest first. */
     private final Deque<HistoryPoint> places = new ArrayDeque<>();
 
     private long epoch;
     private int questions;
 
-    CopyMark(MigrationPort port, Shard target) {
+    CopyMark(MigrationPort port, SlotSet slots, Shard target) {
         this.port = port;
+        this.slots = slots;
         this.epoch = target.epoch();
     }
 
@@ -45,10 +47,20 @@ final class CopyMark {
 
     /** Asks the target's primary, if that is a new one. */
     void follow(Shard target) {
-        if (places.isEmpty() || target.epoch() == epoch || port.isChanging(target.id())) {
+        if (target.epoch() == epoch || port.isChanging(target.id())) {
             return;
         }
         epoch = target.epoch();
+        if (port.mayTrimAtTakeover(target.primary())
+                && !port.owned(target.primary()).containsAll(slots)) {
+            // Its history goes through the place all the same.
+            set(HistoryPoint.NOWHERE);
+        } else if (!places.isEmpty()) {
+            ask(target);
+        }
+    }
+
+    private void ask(Shard target) {
         questions++;
         Order question = new SlotOrder.CountKeys(SlotSet.empty());
         port.order(target.primary(), target.id(), question, WindowRun.ORDER_MILLIS, result -> {

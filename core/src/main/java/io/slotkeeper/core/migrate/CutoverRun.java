@@ -60,7 +60,7 @@ final class CutoverRun extends WindowRun {
 
     CutoverRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
         super(port, budget, pace, operation, window);
-        this.copied = new CopyMark(port, targetShard());
+        this.copied = new CopyMark(port, window.move().slots(), targetShard());
         // The source's writes may be waiting: no other window may have them go on before the slots are given away.
         insistOnWay();
     }

@@ -53,6 +53,9 @@ public interface MigrationPort {
     /** The slots that a node says it owns, by its newest report. */
     SlotSet owned(Node node);
 
+    /** Whether a node's takeover may have deleted keys of slots that it did not own, whatever it had marked. */
+    boolean mayTrimAtTakeover(Node node);
+
     /** The config epoch that a node has, by its newest report. */
     long configEpoch(Node node);
 

@@ -86,6 +86,11 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
+    public boolean mayTrimAtTakeover(Node node) {
+        return context.sight(node).view().filter(NodeView::mayTrimAtTakeover).isPresent();
+    }
+
+    @Override
     public long configEpoch(Node node) {
         return context.sight(node).view().map(NodeView::configEpoch).orElse(0L);
     }

@@ -107,6 +107,11 @@ public record NodeView(
         return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.");
     }
 
+    /** Whether a takeover may delete keys of slots that the node does not own: Redis 8.4 does for those that its primary last moved by itself. */
+    public boolean mayTrimAtTakeover() {
+        return mayHideKeys();
+    }
+
     /** A primary that owns slots of a shard; any primary if the shard has none. */
     public boolean isPrimaryOf(SlotSet shard) {
         return role == NodeRole.PRIMARY && (shard.isEmpty() || slots.intersects(shard));

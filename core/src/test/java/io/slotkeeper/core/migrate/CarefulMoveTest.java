@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slots stay where they are while their keys would be worse off with the target: ten of s1 are to move to s2. */
@@ -195,6 +196,27 @@ class CarefulMoveTest {
                 .first()
                 .asString()
                 .contains(place.toString());
+    }
+
+    @ParameterizedTest(name = "may trim: {0}, owns the slots: {1}")
+    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    void aSuccessorsHistoryProvesNothingIfItsTakeoverMayHaveDeletedKeys(
+            boolean trimming, boolean owns, boolean proves) {
+        port.trimming = trimming;
+        SlotSet given = goUntilSwitched();
+        migrator.attend();
+        Node heir = replaceTheTargetsPrimary();
+        Node owner = owns ? heir : port.state.map().shard("s1").orElseThrow().primary();
+        given.stream().forEach(slot -> port.node(heir.id()).owners.put(slot, owner.id()));
+
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.trace)
+                .filteredOn(line -> line.contains("RestoreKeys"))
+                .first()
+                .asString()
+                .contains((proves ? FakePort.COPIED : HistoryPoint.NOWHERE).toString());
     }
 
     private Node replaceTheTargetsPrimary() {

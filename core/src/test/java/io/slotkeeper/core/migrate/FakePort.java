@@ -45,6 +45,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     /** Whether primaries have a replica that keeps up with them. */
     boolean replicaInTime = true;
+    /** Whether the servers may delete keys of others' slots when they take over. */
+    boolean trimming;
     /** Shards whose primary has just started. */
     final Set<String> unproven = new HashSet<>();
 
@@ -111,6 +113,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     @Override
     public SlotSet owned(Node node) {
         return nodes.get(node.id()).owners.of(node.id());
+    }
+
+    @Override
+    public boolean mayTrimAtTakeover(Node node) {
+        return trimming;
     }
 
     @Override
