@@ -8,10 +8,12 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class ImportGate {
     private final Optional<RedisTls> tls;
     private final NodeCommands commands;
     private final KnownCopies copies = new KnownCopies();
+    private final SlotSenders senders = new SlotSenders();
     private Optional<NetServer> server = Optional.empty();
 
     /**
@@ -92,9 +95,12 @@ public final class ImportGate {
 
     private void connected(NetSocket source) {
         source.pause();
+        int connection = senders.next();
+        Predicate<Buffer> current = key -> senders.admits(connection, key);
         NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_MILLIS);
         sockets.connect(node)
-                .onSuccess(target -> new ImportSession(source, target, commands, copies, sockets::close).start())
+                .onSuccess(
+                        target -> new ImportSession(source, target, commands, copies, current, sockets::close).start())
                 .onFailure(e -> {
                     LOG.debug("The node cannot take keys: {}", e.getMessage());
                     sockets.close();

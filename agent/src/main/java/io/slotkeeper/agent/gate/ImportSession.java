@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * the one that came in last, changed by a client since           OK: the source's is a leftover of its failover
  * of unknown origin                                              BUSYKEY: people decide
  * </pre>
+ *
+ * A connection that its source has given up is ended, see {@link SlotSenders}.
  */
 final class ImportSession {
     private static final Logger LOG = LoggerFactory.getLogger(ImportSession.class);
@@ -53,6 +56,7 @@ final class ImportSession {
     private final NetSocket node;
     private final NodeCommands commands;
     private final KnownCopies copies;
+    private final Predicate<Buffer> current;
     private final Runnable hangUp;
     /** Commands that the node has not answered yet. */
     private final Deque<RestoreCommand> sent = new ArrayDeque<>();
@@ -63,6 +67,8 @@ final class ImportSession {
     private final StringBuilder line = new StringBuilder();
     /** Bytes of values that were passed on since the last {@code WAIT}; -1 for none. */
     private long unconfirmed = -1;
+    /** Nobody will send its keys again. */
+    private boolean abandoned;
 
     private static final class Answer {
         private String text;
@@ -78,12 +84,22 @@ final class ImportSession {
         }
     }
 
-    /** @param hangUp closes the connection to the node */
-    ImportSession(NetSocket source, NetSocket node, NodeCommands commands, KnownCopies copies, Runnable hangUp) {
+    /**
+     * @param current whether no newer connection has brought keys of a key's slot
+     * @param hangUp closes the connection to the node
+     */
+    ImportSession(
+            NetSocket source,
+            NetSocket node,
+            NodeCommands commands,
+            KnownCopies copies,
+            Predicate<Buffer> current,
+            Runnable hangUp) {
         this.source = source;
         this.node = node;
         this.commands = commands;
         this.copies = copies;
+        this.current = current;
         this.hangUp = hangUp;
     }
 
@@ -93,6 +109,9 @@ final class ImportSession {
                 scanner.scan(chunk);
             } catch (IllegalArgumentException e) {
                 LOG.warn("{} sends what no migration sends: {}", source.remoteAddress(), e.getMessage());
+                abandoned = true;
+            }
+            if (abandoned) {
                 source.close();
                 return;
             }
@@ -106,7 +125,10 @@ final class ImportSession {
             }
         });
         node.handler(this::replied);
-        source.closeHandler(closed -> hangUp.run());
+        source.closeHandler(closed -> {
+            abandoned = true;
+            hangUp.run();
+        });
         node.closeHandler(closed -> source.close());
         source.exceptionHandler(e -> LOG.debug("The connection of a source broke", e));
         node.exceptionHandler(e -> LOG.debug("The connection to the node broke", e));
@@ -116,6 +138,7 @@ final class ImportSession {
     private void passedOn(RestoreCommand command) {
         sent.addLast(command);
         if (command.isRestore()) {
+            abandoned |= !current.test(command.key());
             unconfirmed = Math.max(0, unconfirmed) + command.print().length();
         }
     }
@@ -210,6 +233,9 @@ final class ImportSession {
                     Fingerprint here = dump.map(Fingerprint::of).orElse(Fingerprint.NONE);
                     boolean stray = here.sameValue(command.print())
                             || known.filter(here::sameValue).isPresent();
+                    if (abandoned || !current.test(command.key())) {
+                        return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
+                    }
                     if (stray) {
                         return commands.run(List.of(
                                         Request.cmd(ASKING), Request.cmd(DEL).arg(command.key())))

@@ -60,7 +60,7 @@ final class BigKeyMover {
                 });
     }
 
-    /** Some at a time: the node serves its clients in between, and the connection takes no more than some thousand commands at once. */
+    /** Some at a time: the node serves its clients in between. */
     private Future<String> weigh(List<Buffer> keys, int from, List<Big> big) {
         if (from >= keys.size()) {
             return move(big, 0);

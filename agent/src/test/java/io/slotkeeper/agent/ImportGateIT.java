@@ -1,0 +1,143 @@
+package io.slotkeeper.agent;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.testkit.RedisBinary;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+
+/**
+ * A source gives a connection up when it gets no answer, and sends the keys again over another. What it had written to the first still arrives when
+ * the network is back.
+ */
+class ImportGateIT {
+    private static AgentHarness harness;
+    private static Jedis source;
+    private static Jedis target;
+
+    @BeforeAll
+    static void start() {
+        harness = LooseEndsIT.formed(RedisBinary.find());
+        harness.awaitView(1, NodeView::clusterOk);
+        source = new Jedis(harness.redis.addresses().get(0));
+        target = new Jedis(harness.redis.addresses().get(1));
+    }
+
+    @AfterAll
+    static void end() {
+        source.close();
+        target.close();
+        harness.close();
+    }
+
+    @Test
+    void aKeyThatComesLateIsNotTakenForALeftover() throws IOException {
+        try (Sender late = new Sender("same", "first")) {
+            migrate("same", "first");
+
+            late.send();
+        }
+
+        assertThat(atTarget("same")).isEqualTo("first");
+    }
+
+    @Test
+    void norDoesItReplaceANewerValue() throws IOException {
+        try (Sender late = new Sender("changed", "first")) {
+            migrate("changed", "second");
+
+            late.send("REPLACE");
+        }
+
+        assertThat(atTarget("changed")).isEqualTo("second");
+    }
+
+    @Test
+    void norDoesItComeBackWhenItWasDeleted() throws IOException {
+        try (Sender late = new Sender("deleted", "first")) {
+            migrate("deleted", "first");
+            target.asking();
+            target.del("deleted");
+
+            late.send();
+        }
+
+        assertThat(atTarget("deleted")).isNull();
+    }
+
+    /** Sources on one host are told apart by their slots. */
+    @Test
+    void aNewerConnectionLeavesOtherSlotsAlone() throws IOException {
+        try (Sender early = new Sender("slow", "first");
+                Sender other = new Sender("quick", "first")) {
+            assertThat(other.send()).isEqualTo("+OK");
+            assertThat(early.send()).isEqualTo("+OK");
+        }
+
+        assertThat(atTarget("slow")).isEqualTo("first");
+    }
+
+    private static int gate() {
+        return harness.last(1).guarding().importPort();
+    }
+
+    private static void migrate(String key, String text) throws IOException {
+        try (Sender again = new Sender(key, text)) {
+            assertThat(again.send()).isEqualTo("+OK");
+        }
+    }
+
+    private static String atTarget(String key) {
+        target.asking();
+        return target.get(key);
+    }
+
+    /** A connection to the gate, for a key of the source whose slot the target imports. */
+    private static final class Sender implements AutoCloseable {
+        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), gate());
+        private final BufferedReader answers =
+                new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+        private final String key;
+        private final byte[] value;
+
+        Sender(String key, String text) throws IOException {
+            this.key = key;
+            source.set(key, text);
+            this.value = source.dump(key);
+            target.clusterSetSlotImporting(KeySlot.of(key), harness.id(0).hex());
+            socket.setSoTimeout(30_000);
+            assertThat(ask(new RespWriter().command("SELECT", "0"))).isEqualTo("+OK");
+        }
+
+        /** Returns the answer; null when the gate hangs up. */
+        String send(String... options) throws IOException {
+            RespWriter restore = new RespWriter().begin(4 + options.length);
+            Stream.of("RESTORE-ASKING", key, "0").map(RespWriter::bytes).forEach(restore::word);
+            restore.word(value);
+            Stream.of(options).map(RespWriter::bytes).forEach(restore::word);
+            return ask(restore);
+        }
+
+        private String ask(RespWriter command) throws IOException {
+            socket.getOutputStream().write(command.toArray());
+            return answers.readLine();
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}
