@@ -52,7 +52,7 @@ class ScalingStormIT {
         SystemCluster cluster = storm.cluster();
         List<String> shards = storm.shuffled(cluster.shards());
         storm.age(shards.get(0), step);
-        long id = order(cluster, "add-shard", "--nodes", spares.primary() + "," + spares.replica());
+        long id = order(cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
         String added = Await.value(
                 SystemCluster.START, () -> operation(cluster, id).toString(), () -> cluster.shards().stream()
                         .filter(shard -> !shards.contains(shard))

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
+import io.slotkeeper.testkit.net.Host;
+import io.slotkeeper.testkit.net.TestNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +26,9 @@ final class Storm implements AutoCloseable {
     private static final String FAULTS = "slotkeeper.storm.faults";
     private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final String ATOMIC = "slotkeeper.storm.atomic";
+    private static final String REPLICAS = "slotkeeper.storm.replicas";
+    private static final String NETWORK = "slotkeeper.storm.network";
+    private static final int SHARDS = 3;
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
 
     /** After so long Valkey introduces itself to those that have forgotten it. */
@@ -36,15 +42,27 @@ final class Storm implements AutoCloseable {
         CRASH_WITH_LEADER,
         /** All nodes have been told to forget the primary at the other end of the move. */
         CRASH_BESIDE_FORGOTTEN,
-        SWITCHOVER
+        SWITCHOVER,
+        CUT,
+        CUT_INWARDS,
+        CUT_OUTWARDS,
+        CUT_FROM_OTHER_END,
+        /** The two primaries reach nobody but each other. */
+        CUT_WITH_OTHER_END,
+        /** The same for a primary and the coordinator. */
+        CUT_WITH_LEADER;
+
+        boolean isPossible() {
+            return !name().startsWith("CUT") || Boolean.getBoolean(NETWORK);
+        }
     }
 
     /** A shard and the agents of its nodes, at one moment. */
-    record Hosts(String shard, String primary, String replica) {}
+    record Hosts(String shard, String primary, List<String> replicas) {}
 
     private final Random random = new Random();
     private final List<Fault> faults = Stream.of(Fault.values())
-            .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
+            .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, ".*")))
             .toList();
     private final SystemCluster cluster;
     private final SlotData data;
@@ -55,11 +73,20 @@ final class Storm implements AutoCloseable {
     Storm(String name, List<Integer> slots) {
         assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
         this.slots = slots;
-        this.cluster = SystemCluster.start(SystemOptions.of(name, 3, 1)
+        SystemOptions options = SystemOptions.of(name, SHARDS, Integer.getInteger(REPLICAS, 1));
+        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes()))
                 .withAgentsApart()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
         this.data = new SlotData(cluster.addresses());
+    }
+
+    private static Places places(int nodes) {
+        Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
+        return Boolean.getBoolean(NETWORK)
+                ? Places.on(TestNetwork.create(
+                        Stream.concat(Stream.of("c1"), agents).toList()))
+                : Places.LOOPBACK;
     }
 
     SystemCluster cluster() {
@@ -111,7 +138,7 @@ final class Storm implements AutoCloseable {
     }
 
     Hosts hosts(String shard) {
-        return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard).get(0));
+        return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard));
     }
 
     Fault anyFault() {
@@ -123,7 +150,7 @@ final class Storm implements AutoCloseable {
         switch (fault) {
             case CRASH -> crash(hosts.primary);
             case REBOOT -> reboot(hosts.primary);
-            case REBOOT_OF_REPLICA -> reboot(hosts.replica);
+            case REBOOT_OF_REPLICA -> reboot(any(hosts.replicas));
             case FREEZE -> freeze(hosts.primary);
             case CRASH_WITH_LEADER -> {
                 cluster.coordinator().kill9();
@@ -136,6 +163,13 @@ final class Storm implements AutoCloseable {
                 crash(cluster.primary(hosts.shard));
             }
             case SWITCHOVER -> cluster.cli("switchover", hosts.shard);
+            case CUT -> cut(network -> network.cut(cluster.host(hosts.primary)));
+            case CUT_INWARDS -> cut(network -> network.cutIn(cluster.host(hosts.primary)));
+            case CUT_OUTWARDS -> cut(network -> network.cutOut(cluster.host(hosts.primary)));
+            case CUT_FROM_OTHER_END ->
+                cut(network -> network.cutBetween(hostsOf(hosts.primary), hostsOf(other.primary)));
+            case CUT_WITH_OTHER_END -> cut(network -> network.island(hostsOf(hosts.primary, other.primary)));
+            case CUT_WITH_LEADER -> cut(network -> network.island(hostsOf(hosts.primary, "c1")));
         }
     }
 
@@ -175,6 +209,16 @@ final class Storm implements AutoCloseable {
         pass(any(DOWN_MILLIS));
         cluster.server(node).sigcont();
         cluster.agent(node).thaw();
+    }
+
+    private void cut(Consumer<TestNetwork> cut) {
+        cut.accept(cluster.network());
+        pass(any(DOWN_MILLIS.subList(1, DOWN_MILLIS.size())));
+        cluster.network().heal();
+    }
+
+    private List<Host> hostsOf(String... parts) {
+        return Stream.of(parts).distinct().map(cluster::host).toList();
     }
 
     <T> T any(List<T> choices) {
