@@ -49,7 +49,8 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
             }
             if (primary && view.get().keys() > 0) {
                 return refused("the node is a primary and holds " + view.get().keys()
-                        + " keys; look at them, and delete them with FLUSHALL if nobody needs them");
+                        + " keys; look at them, and delete them with FLUSHALL if nobody needs them"
+                        + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
             }
             return reset();
         });

@@ -47,6 +47,12 @@ class MoveStormIT {
         storm.age(pair.from(), round);
         OptionalLong ordered = begin(storm, start, pair);
 
+        if (start == Start.BY_A_TOOL && strikes.get(0).fault == Fault.CUT_WITH_OTHER_END) {
+            // Marks that both ends take with them before they were read are beyond the limits in docs/design/slots.md.
+            Await.asserted(SystemCluster.SOON, () -> assertThat(
+                            cluster.rest().get("/v1/status").toString())
+                    .contains("OPEN_SLOT"));
+        }
         for (Strike strike : strikes) {
             String other = strike.shard.equals(pair.from()) ? pair.to() : pair.from();
             storm.strike(strike.fault, storm.hosts(strike.shard), storm.hosts(other));

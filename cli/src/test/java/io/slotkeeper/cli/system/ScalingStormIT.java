@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.system.Storm.Fault;
 import io.slotkeeper.cli.system.Storm.Hosts;
+import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +46,24 @@ class ScalingStormIT {
 
         awaitDone(cluster, id);
         storm.assertAllThere();
+        Stream.concat(Stream.of(leaving.primary()), leaving.replicas().stream())
+                .forEach(agent -> awaitEmpty(cluster, agent));
         return leaving;
+    }
+
+    /** A primary that was cut off when it left keeps its keys, until somebody does what the history says. */
+    private static void awaitEmpty(SystemCluster cluster, String agent) {
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            try (RedisProbe node = cluster.probe(agent)) {
+                if (node.role().primary() && node.dbSize() > 0) {
+                    System.out.println(agent + " has kept " + node.dbSize() + " keys");
+                    node.command("CONFIG", "SET", "min-replicas-to-write", "0");
+                    node.command("FLUSHALL");
+                }
+                assertThat(node.clusterNodes()).hasSize(1);
+            }
+        });
     }
 
     private static void grow(Storm storm, Hosts spares, int step) {
