@@ -18,11 +18,15 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -185,6 +189,25 @@ class CopySlotsIT {
                     0, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.MIGRATING, SLOTS, harness.id(1)))));
             harness.awaitView(0, view -> !view.looseEnds().openSlots().isEmpty());
             harness.done(0, order(harness, CopyStep.STOP, 0));
+            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+        }
+    }
+
+    /** A replica of Valkey that was away when they arrived still has those marks when it is promoted. */
+    @Test
+    void soAreOwnSlotsThatTheNodeStillImports() throws IOException {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
+            Path table = harness.redis.server(0).options().directory().resolve("nodes.conf");
+            String mark = " [100-<-" + harness.id(1).hex() + "]";
+            Awaitility.await()
+                    .until(() -> Files.readString(table).contains(harness.id(1).hex()));
+            harness.redis.server(0).stop();
+            Files.writeString(table, Files.readString(table).replace(" 0-16383", " 0-16383" + mark));
+            harness.restart(0);
+            harness.awaitView(0, view -> view.looseEnds().open().contains(100));
+
+            harness.done(0, order(harness, CopyStep.STOP, 0));
+
             harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
         }
     }

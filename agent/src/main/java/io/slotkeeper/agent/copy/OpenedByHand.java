@@ -38,7 +38,10 @@ public final class OpenedByHand {
         this.node = node;
     }
 
-    /** Closes them. Fails, and closes none, when the node that they go to holds keys of them. */
+    /**
+     * Closes them, and those of its own that it has marked as imported since it was a replica of Valkey. Fails, and closes none, when the node
+     * that they go to holds keys of them.
+     */
     public Future<Void> close(SlotSet slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
             ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
@@ -46,11 +49,12 @@ public final class OpenedByHand {
                     .filter(group -> group.direction() == Direction.MIGRATING)
                     .filter(group -> group.slots().intersects(slots))
                     .toList();
+            SlotSet arrived = nodes.myself().imports().intersect(nodes.myself().slots());
             return Future.all(open.stream()
                             .map(group -> checkEmpty(
                                     nodes.node(group.peer()), group.slots().intersect(slots)))
                             .toList())
-                    .compose(empty -> node.run(OpenSlotGroup.all(open).intersect(slots).stream()
+                    .compose(empty -> node.run(OpenSlotGroup.all(open).union(arrived).intersect(slots).stream()
                             .mapToObj(slot -> NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
                             .toList()))
                     .mapEmpty();
