@@ -96,6 +96,10 @@ class MoveStormIT {
             cluster.awaitReplicated(pair.from());
             cluster.awaitReplicated(pair.to());
         }
+        if (start == Start.ORDERED) {
+            // Slots that move key by key do not promise as much: deleted keys may come back.
+            storm.write();
+        }
         OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
         storm.passUpTo(600);
         return ordered;

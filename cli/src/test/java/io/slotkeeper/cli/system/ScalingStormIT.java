@@ -86,6 +86,7 @@ class ScalingStormIT {
     }
 
     private static void strike(Storm storm, String what, Hosts changing, Hosts other) {
+        storm.write();
         storm.passUpTo(LASTS_MILLIS);
         for (Hosts hosts : storm.shuffled(List.of(changing, other)).subList(0, storm.any(List.of(1, 1, 2)))) {
             // By now the shard may have nobody to forget, or be gone.

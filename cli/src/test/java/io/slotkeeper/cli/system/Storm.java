@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import redis.clients.jedis.HostAndPort;
 
 /** A cluster of three shards with keys in them, whose hosts fail at random, for as many rounds as were asked for. */
 final class Storm implements AutoCloseable {
@@ -66,6 +67,7 @@ final class Storm implements AutoCloseable {
             .toList();
     private final SystemCluster cluster;
     private final SlotData data;
+    private final ConfirmedWrites writes;
     private final List<Integer> slots;
     private OptionalLong forgottenNanos = OptionalLong.empty();
 
@@ -79,6 +81,7 @@ final class Storm implements AutoCloseable {
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
         this.data = new SlotData(cluster.addresses());
+        this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
     }
 
     private static Places places(int nodes) {
@@ -116,25 +119,33 @@ final class Storm implements AutoCloseable {
             }
         }
         Await.asserted(SystemCluster.START, () -> {
-            reconnect();
+            data.reconnect(primaries());
             data.delete("turns" + (round + 1) % 2);
             data.fill("turns" + round % 2, slots, 1, round).fill("changes", slots, 1, round);
         });
         cluster.shards().forEach(cluster::awaitReplicated);
     }
 
-    /** Nodes may not know each other for a minute. */
-    void assertAllThere() {
-        Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
-            reconnect();
-            assertThat(data.differences()).isEmpty();
-        });
+    /** Until the keys are compared. */
+    void write() {
+        writes.start();
     }
 
-    private void reconnect() {
-        data.reconnect(cluster.shards().stream()
+    /** Nodes may not know each other for a minute. */
+    void assertAllThere() {
+        writes.stop();
+        Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
+            data.reconnect(primaries());
+            assertThat(data.differences()).isEmpty();
+            assertThat(writes.differencesAt(primaries())).isEmpty();
+        });
+        System.out.println("all there, with " + writes);
+    }
+
+    private List<HostAndPort> primaries() {
+        return cluster.shards().stream()
                 .map(shard -> cluster.server(cluster.primary(shard)).address())
-                .toList());
+                .toList();
     }
 
     Hosts hosts(String shard) {
@@ -243,6 +254,7 @@ final class Storm implements AutoCloseable {
     @Override
     public void close() {
         try (cluster) {
+            writes.stop();
             data.close();
         }
     }

@@ -1,0 +1,131 @@
+package io.slotkeeper.cli.system;
+
+import io.slotkeeper.testkit.HashTags;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisAskDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisRedirectionException;
+
+/**
+ * Makes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
+ * write right after a change of owner is what tells a target that has lost keys from one that never had any.
+ */
+final class ConfirmedWrites {
+    private static final int TIMEOUT_MILLIS = 400;
+    private static final int WAIT_MILLIS = 50;
+    private static final long PACE_NANOS = 2_000_000;
+    private static final int REDIRECTIONS = 3;
+    /** Beyond so many keys the oldest is deleted. */
+    private static final int KEPT = 600;
+
+    private final Random random = new Random();
+    private final Map<HostAndPort, Jedis> connections = new HashMap<>();
+    private final Deque<String> present = new ArrayDeque<>();
+    private final List<String> deleted = new ArrayList<>();
+    private final List<HostAndPort> nodes;
+    private final List<Integer> slots;
+    private final int replicas;
+    private long made;
+    private volatile boolean writing;
+    private Thread writer;
+
+    ConfirmedWrites(List<HostAndPort> nodes, List<Integer> slots, int replicas) {
+        this.nodes = nodes;
+        this.slots = slots;
+        this.replicas = replicas;
+    }
+
+    void start() {
+        deleted.clear();
+        writing = true;
+        writer = new Thread(this::write, "confirmed-writes");
+        writer.setDaemon(true);
+        writer.start();
+    }
+
+    /** Also when it is not running. */
+    void stop() {
+        writing = false;
+        Await.until(SystemCluster.SOON, () -> "the writer's end", () -> writer == null || !writer.isAlive());
+    }
+
+    /** Once it has stopped. */
+    List<String> differencesAt(List<HostAndPort> members) {
+        List<String> differences = new ArrayList<>();
+        try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
+            present.stream().filter(key -> !cluster.exists(key)).forEach(key -> differences.add(key + " is lost"));
+            deleted.stream().filter(cluster::exists).forEach(key -> differences.add(key + " is back"));
+        }
+        return differences;
+    }
+
+    private void write() {
+        while (writing) {
+            String key = "w" + made++ + "{" + HashTags.forSlot(slots.get(random.nextInt(slots.size()))) + "}";
+            if (isConfirmed(node -> node.set(key, "confirmed"))) {
+                present.addLast(key);
+            }
+            if (present.size() > KEPT) {
+                String oldest = present.removeFirst();
+                if (isConfirmed(node -> node.del(oldest))) {
+                    deleted.add(oldest);
+                }
+            }
+            LockSupport.parkNanos(PACE_NANOS);
+        }
+        connections.values().forEach(Jedis::close);
+        connections.clear();
+    }
+
+    /** Begins at any node, so that those are asked too that have yet to hear of a change. */
+    private boolean isConfirmed(Consumer<Jedis> command) {
+        HostAndPort at = nodes.get(random.nextInt(nodes.size()));
+        boolean asking = false;
+        for (int i = 0; i <= REDIRECTIONS; i++) {
+            try {
+                Jedis node =
+                        connections.computeIfAbsent(at, to -> new Jedis(to.getHost(), to.getPort(), TIMEOUT_MILLIS));
+                if (asking) {
+                    node.asking();
+                }
+                command.accept(node);
+                return node.waitReplicas(replicas, WAIT_MILLIS) >= replicas;
+            } catch (JedisRedirectionException redirected) {
+                at = redirected.getTargetNode();
+                asking = redirected instanceof JedisAskDataException;
+            } catch (JedisException refused) {
+                hangUp(at);
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private void hangUp(HostAndPort at) {
+        Jedis node = connections.remove(at);
+        try {
+            if (node != null) {
+                node.close();
+            }
+        } catch (JedisException broken) {
+            // It is closed all the same.
+        }
+    }
+
+    @Override
+    public String toString() {
+        return present.size() + " confirmed keys, " + deleted.size() + " confirmed deletions";
+    }
+}
