@@ -2,12 +2,19 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
+import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,5 +49,41 @@ class RetireIT {
                 assertThat(restarted.dbSize()).isZero();
             }
         }
+    }
+
+    /** The agent's connection outlives the history in which it has last written. */
+    @Test
+    void aNodeDeletesCopiesInAShorterHistoryThanItsFormerOne() {
+        RedisBinary binary = AgentHarness.serverOrSkip("Redis 8", server -> server.major() >= 8 && !server.isValkey());
+        try (AgentHarness harness = LooseEndsIT.formed(binary);
+                RedisProbe owner = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe node = new RedisProbe(harness.redis.addresses().get(1))) {
+            Order purge = new SlotOrder.PurgeSlots(SlotSet.parse("12182"), harness.id(0), 500);
+            harness.awaitView(1, NodeView::clusterOk);
+            node.command("CONFIG", "SET", "appendonly", "yes");
+            Awaitility.await().until(() -> node.info("aof_rewrite_in_progress").equals("0"));
+            node.command("CLUSTER", "SETSLOT", "12182", "IMPORTING", owner.nodeId());
+            for (int i = 0; i < 5000; i++) {
+                node.command("ASKING");
+                node.command("SET", "foo", "a copy");
+            }
+            harness.done(1, purge);
+            long former = node.role().offset();
+            follow(harness, 1, 0);
+            node.command("CLUSTER", "FAILOVER", "TAKEOVER");
+            follow(harness, 0, 1);
+            assertThat(node.role().offset()).isLessThan(former);
+
+            assertThat(MoveFigures.of(harness.done(1, purge).figures()).left()).isZero();
+        }
+    }
+
+    private static void follow(AgentHarness harness, int replica, int primary) {
+        NodeId followed = harness.id(primary);
+        Awaitility.await().untilAsserted(() -> {
+            harness.done(primary, new Order.AllowSync());
+            harness.done(replica, new Order.Follow(followed));
+        });
+        harness.awaitView(replica, view -> view.primary().equals(Optional.of(followed)) && view.linkUp());
     }
 }

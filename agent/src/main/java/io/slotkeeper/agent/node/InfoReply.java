@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.Resumed;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The fields of {@code INFO} or {@code CLUSTER INFO}. Immutable. */
 public final class InfoReply {
@@ -16,6 +17,7 @@ public final class InfoReply {
     /** Only while {@code min-replicas-to-write} and {@code min-replicas-max-lag} are set. */
     private static final String OWN_COUNT = "min_slaves_good_slaves";
 
+    private static final Pattern CONFIRMED = Pattern.compile("offset=([0-9]{1,18})");
     private static final Pattern LAG = Pattern.compile("lag=([0-9]{1,18})");
 
     private static final String NO_HISTORY = "0".repeat(40);
@@ -94,10 +96,19 @@ public final class InfoReply {
 
     /** INFO replication: how many replicas of this primary receive its writes. */
     public long onlineReplicas() {
+        return online().count();
+    }
+
+    /** INFO replication: one of those has confirmed this offset. */
+    public boolean isConfirmed(long offset) {
+        return online().map(CONFIRMED::matcher)
+                .anyMatch(told -> told.find() && Long.parseLong(told.group(1)) >= offset);
+    }
+
+    private Stream<String> online() {
         return IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
                 .mapToObj(i -> text("slave" + i))
-                .filter(replica -> !isFollower(replica) && replica.contains("state=online"))
-                .count();
+                .filter(replica -> !isFollower(replica) && replica.contains("state=online"));
     }
 
     /**

@@ -13,9 +13,7 @@ import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Request;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,8 +22,6 @@ import java.util.Set;
  * received the deletions too: one that is promoted must not hold what clients have changed at the target since.
  */
 public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
-    private static final String WAIT_MILLIS = "500";
-
     private final NodeCommands node;
     private final NodeWatch watch;
     private final Optional<Credentials> credentials;
@@ -74,21 +70,14 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     }
 
     private Future<Outcome> confirm() {
-        return node.run(NodeRequests.INFO_REPLICATION).compose(reply -> {
-            boolean replicas = InfoReply.parse(reply.text()).hasReplicas();
-            return replicas
-                    ? node.run(waitForOne()).map(MoveKeysHandler::confirmed)
-                    : Future.succeededFuture(Outcome.DONE);
-        });
-    }
-
-    private static Request waitForOne() {
-        return NodeRequests.of("WAIT", List.of("1", WAIT_MILLIS));
-    }
-
-    private static Outcome confirmed(NodeReply reply) {
-        return reply.number() > 0
-                ? Outcome.DONE
-                : Outcome.failed("no replica of the node has confirmed the moved keys within " + WAIT_MILLIS + " ms");
+        return node.run(NodeRequests.INFO_REPLICATION)
+                .map(reply -> InfoReply.parse(reply.text()))
+                .compose(info -> info.hasReplicas()
+                        ? ReplicaConfirmation.await(node, info.offset())
+                        : Future.succeededFuture(true))
+                .map(confirmed -> confirmed
+                        ? Outcome.DONE
+                        : Outcome.failed("no replica of the node has confirmed the moved keys within "
+                                + ReplicaConfirmation.WITHIN_MILLIS + " ms"));
     }
 }

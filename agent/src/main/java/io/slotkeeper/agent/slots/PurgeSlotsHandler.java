@@ -40,7 +40,6 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     /** How a node refuses to import a slot that it owns; it hides none of its keys. */
     private static final String OWN_SLOT = "already the owner";
 
-    private static final String CONFIRM_MILLIS = "500";
     private static final Pattern COPY =
             Pattern.compile("^id=(\\d+) .* name=" + SlotCopy.CONNECTION_NAME + "([0-9,-]+) ", Pattern.MULTILINE);
 
@@ -201,10 +200,11 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                                 .mapToObj(slot -> new Saying(slot, SlotCommands.close(slot)))
                                 .toList()))
                 .compose(closed -> node.run(NodeRequests.INFO_REPLICATION))
-                .compose(replication -> InfoReply.parse(replication.text()).onlineReplicas() > 0
-                        ? node.run(NodeRequests.of("WAIT", "1", CONFIRM_MILLIS)).map(NodeReply::number)
-                        : Future.succeededFuture(1L))
-                .compose(confirmed -> confirmed > 0
+                .map(replication -> InfoReply.parse(replication.text()))
+                .compose(info -> info.onlineReplicas() > 0
+                        ? ReplicaConfirmation.await(node, info.offset())
+                        : Future.succeededFuture(true))
+                .compose(confirmed -> confirmed
                         ? Future.succeededFuture(Outcome.DONE.with(new MoveFigures(0, 0, 0, 0).toMap()))
                         : unfinished());
     }

@@ -1,0 +1,36 @@
+package io.slotkeeper.agent.slots;
+
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.vertx.core.Future;
+import io.vertx.redis.client.Request;
+import java.util.List;
+
+/**
+ * Waits until a replica has what a connection has written. {@code WAIT} alone will not do: newer servers wait for the offset of the connection's last
+ * write, and that may be of a longer history, which the node has left since.
+ */
+final class ReplicaConfirmation {
+    static final int WITHIN_MILLIS = 500;
+    private static final int FIRST_MILLIS = 100;
+
+    private ReplicaConfirmation() {}
+
+    /**
+     * Whether one has confirmed it in time.
+     *
+     * @param written the node's offset after the last write
+     */
+    static Future<Boolean> await(NodeCommands node, long written) {
+        return node.run(List.of(waitFor(FIRST_MILLIS), NodeRequests.INFO_REPLICATION))
+                .compose(replies -> replies.get(0).number() > 0
+                                || InfoReply.parse(replies.get(1).text()).isConfirmed(written)
+                        ? Future.succeededFuture(true)
+                        : node.run(waitFor(WITHIN_MILLIS - FIRST_MILLIS)).map(confirmed -> confirmed.number() > 0));
+    }
+
+    private static Request waitFor(int millis) {
+        return NodeRequests.of("WAIT", "1", Integer.toString(millis));
+    }
+}
