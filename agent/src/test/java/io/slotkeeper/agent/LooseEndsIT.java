@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -81,15 +82,13 @@ class LooseEndsIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             for (int slot : List.of(7, 8)) {
-                source.command("SET", HashTags.forSlot(slot), "moved");
                 target.command("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", source.nodeId());
-                source.command(
-                        "MIGRATE",
-                        "127.0.0.1",
-                        "" + harness.redis.server(1).port(),
-                        HashTags.forSlot(slot),
-                        "0",
-                        "2000");
+                // On a busy machine the short node timeout of the formation may have taken the cluster down.
+                Awaitility.await().ignoreExceptions().until(() -> {
+                    target.command("ASKING");
+                    return target.command("SET", HashTags.forSlot(slot), "moved")
+                            .equals("OK");
+                });
             }
             target.command("CLUSTER", "SETSLOT", "7", "STABLE");
             target.command("CONFIG", "SET", "maxmemory", "1");
