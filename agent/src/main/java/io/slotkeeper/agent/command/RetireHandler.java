@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class RetireHandler implements OrderHandler<Order.Retire> {
     private static final Logger LOG = LoggerFactory.getLogger(RetireHandler.class);
 
-    /** Redis 6.2 refuses the first. */
+    /** The answer to the first does not count: Redis 6.2 has no functions. */
     private static final List<Request> ERASE =
             List.of(NodeRequests.of("FUNCTION", "FLUSH"), NodeRequests.of("FLUSHALL"), NodeRequests.of("SAVE"));
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * The order of a takeover and of the commands that give a replica further slots. Valkey deletes the keys of all slots that it neither owns nor
- * imports in that moment, and Redis 8.4 some of them, so these get them before. A replica takes no marks: those that it is only to import are lent to it within the transaction,
- * at whose end it tells the others what it owns.
+ * imports in that moment, and Redis 8.4 some of them, so both get their slots before. A replica takes no marks: one of Valkey is lent those that it is
+ * only to import within the transaction, at whose end it tells the others what it owns.
  */
 final class TakeoverCommands {
     private TakeoverCommands() {}
