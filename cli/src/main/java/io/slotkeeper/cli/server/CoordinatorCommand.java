@@ -113,7 +113,7 @@ public final class CoordinatorCommand extends ServerCommand {
             description =
                     "Writes nothing that the release before could not read, so that all coordinators can go back to it."
                             + " While one of them has this, what is new in the log waits: declared users, settings and"
-                            + " functions, longer leases on busy machines, addresses for clients outside.")
+                            + " functions, longer leases on busy machines, addresses for clients outside, and what lets a move bear two failures at once.")
     boolean keepWayBack;
 
     @Option(

@@ -1,8 +1,10 @@
 package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -148,6 +150,38 @@ class MigrationIT {
         }
         // A node that has just come back hears of the new owner by gossip.
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
+    }
+
+    /** Nobody remembers the copy then but the log. The source is not allowed to delete its copies until both are gone. */
+    @Test
+    void aDeletedKeyStaysSoWhenLeaderAndSourcesAgentDieAfterTheSwitch(SystemCluster cluster) {
+        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes its copies with the switch");
+        Pair pair = pair(cluster);
+        String tag = "{" + HashTags.forSlot(FIRST) + "}";
+        try (RedisProbe source = cluster.probe(cluster.primary(pair.from()));
+                RedisProbe target = cluster.probe(cluster.primary(pair.to()))) {
+            source.command("MSET", "kept" + tag, "1", "deleted" + tag, "1");
+            source.command("ACL", "SETUSER", "default", "-unlink");
+            long id;
+            try {
+                id = move(cluster, pair.to(), 0);
+                Await.asserted(
+                        WITHIN, () -> assertThat(target.get("deleted" + tag)).isPresent());
+                Await.asserted(WITHIN, () -> target.command("DEL", "deleted" + tag));
+                Victim.SOURCE_AGENT.kill(cluster, pair);
+                Victim.LEADER.kill(cluster, pair);
+            } finally {
+                source.command("ACL", "SETUSER", "default", "+@all");
+            }
+            cluster.restartCoordinator();
+            cluster.heal();
+            awaitDone(cluster, id);
+        }
+        try (RedisProbe owner = cluster.probe(cluster.primary(pair.to()))) {
+            assertThat(owner.get("kept" + tag)).isPresent();
+            assertThat(owner.get("deleted" + tag)).isEmpty();
+        }
+        assertClosed(cluster);
     }
 
     /** What earlier rounds have left would make this one last longer and longer. */

@@ -164,8 +164,6 @@ final class Storm implements AutoCloseable {
             case REBOOT_OF_REPLICA -> reboot(any(hosts.replicas));
             case FREEZE -> freeze(hosts.primary);
             case CRASH_WITH_LEADER -> {
-                // If the source's primary is replaced too: a limit in docs/design/slots.md.
-                writes.letDeletedKeysComeBack();
                 cluster.coordinator().kill9();
                 cluster.restartCoordinator();
                 crash(hosts.primary);

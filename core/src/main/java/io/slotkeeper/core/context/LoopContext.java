@@ -130,7 +130,9 @@ public final class LoopContext extends ClusterModel {
 
     /** Whether every coordinator of the group can read such records, as far as is known. */
     public boolean isReadable(RecordType type) {
-        return type.level() <= readableLevel;
+        // A leader may never have heard its predecessor. But that one has written where a copy ended, so it knew that
+        // all read this.
+        return type.level() <= readableLevel || type == RecordType.COPY_END_CHANGED;
     }
 
     public void emit(Effect effect) {

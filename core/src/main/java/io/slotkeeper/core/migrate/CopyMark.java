@@ -1,10 +1,14 @@
 package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.CopyEnd;
+import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.record.CopyEndChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,21 +16,57 @@ import java.util.Optional;
 
 /**
  * Where the target of a window was in its history when it had all keys. Each of its primaries begins a history of its own and remembers only the
- * one before, so each is asked: else two switchovers would look like a loss, and keys would come back that clients have deleted.
+ * one before, so each is asked: else two switchovers would look like a loss, and keys would come back that clients have deleted. The
+ * log keeps it for the next leader.
  */
 final class CopyMark {
     private final MigrationPort port;
+    private final long operation;
+    private final int window;
     private final SlotSet slots;
+    /** Of the target at the handover; where the log does not say, when this leader first saw the window. */
+    private final long firstEpoch;
     /** The same place in each history that holds it, the newest first. */
     private final Deque<HistoryPoint> places = new ArrayDeque<>();
 
     private long epoch;
     private int questions;
 
-    CopyMark(MigrationPort port, SlotSet slots, Shard target) {
+    CopyMark(MigrationPort port, long operation, MoveWindow window, Shard target) {
         this.port = port;
-        this.slots = slots;
-        this.epoch = target.epoch();
+        this.operation = operation;
+        this.window = window.number();
+        this.slots = window.move().slots();
+        this.firstEpoch = recorded().map(CopyEnd::epoch).orElse(target.epoch());
+        this.epoch = firstEpoch;
+        recorded().map(CopyEnd::place).ifPresent(places::push);
+    }
+
+    private Optional<CopyEnd> recorded() {
+        return port.state().operations().copyEnd(operation, window);
+    }
+
+    /** Whether the next leader would know as much as this one, or nothing at all. If not, the record is proposed. */
+    boolean keepInLog() {
+        Optional<CopyEnd> outdated =
+                recorded().filter(end -> !end.at(places.element()).equals(end));
+        outdated.ifPresent(end -> port.propose(new CopyEndChanged(operation, window, places.element())));
+        return outdated.isEmpty();
+    }
+
+    /** Whether the primary that the keys were copied to says that it neither imports nor owns some of the slots: it has deleted their keys. */
+    boolean isGivenUpBy(Shard target) {
+        if (target.epoch() != firstEpoch || recorded().isEmpty() || !port.servesAsPrimary(target.primary())) {
+            return false;
+        }
+        return !port.openSlots(target.primary()).stream()
+                .map(OpenSlotGroup::slots)
+                .reduce(port.owned(target.primary()), SlotSet::union)
+                .containsAll(slots);
+    }
+
+    boolean isLost() {
+        return HistoryPoint.NOWHERE.equals(places.peek());
     }
 
     /** Replaces all that was known. */
@@ -35,7 +75,7 @@ final class CopyMark {
         places.push(place);
     }
 
-    /** Empty when this leader has not seen the copy end. */
+    /** Empty when neither the log says it nor this leader has seen the copy end. */
     Optional<HistoryPoint> place() {
         return Optional.ofNullable(places.peek());
     }
@@ -47,7 +87,7 @@ final class CopyMark {
 
     /** Asks the target's primary, if that is a new one. */
     void follow(Shard target) {
-        if (target.epoch() == epoch || port.isChanging(target.id())) {
+        if (target.epoch() == epoch || port.isChanging(target.id()) || !port.isUp(target.primary())) {
             return;
         }
         epoch = target.epoch();

@@ -11,8 +11,10 @@ import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.WindowCopying;
 import io.slotkeeper.core.record.WindowHandedOver;
+import io.slotkeeper.core.record.WindowSwitched;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.Optional;
  *
  * <pre>
  * state in the journal   steps                                                      ends with the record
- * COPYING                an earlier copy stopped at the source and deleted on the   WINDOW_HANDED_OVER, while the source's
+ * COPYING                an earlier copy stopped at the source and deleted on the   WINDOW_SWITCHED, while the source's
  *                        target, IMPORTING on the target, keys copied until few     writes wait
  *                        are left, writes paused and the rest copied
  * DISCARDING             the copy stopped at the source, deleted on the target      WINDOWS_CLOSED
@@ -284,7 +286,9 @@ final class CopyRun extends WindowRun {
         if (late || !finishedEpochs.equals(epochs(from, to)) || !serve(from, to)) {
             port.propose(new WindowCopying(operation(), window().number()));
         } else {
-            port.propose(new WindowHandedOver(operation(), window().number(), moved, bytes));
+            WindowHandedOver handover = new WindowHandedOver(operation(), window().number(), moved, bytes);
+            boolean withEnd = copied.isPresent() && port.isReadable(RecordType.WINDOW_SWITCHED);
+            port.propose(withEnd ? new WindowSwitched(handover, copied.get()) : handover);
         }
     }
 

@@ -51,6 +51,9 @@ final class CutoverRun extends WindowRun {
     /** When this run ordered the pause that the source confirmed last. */
     private OptionalLong pausedNanos = OptionalLong.empty();
 
+    /** Nobody has been ordered to switch yet, by this leader or another. */
+    private boolean fresh;
+
     private boolean targetTold;
     private boolean switchFailed;
     /** The target has just said which slots it owns. */
@@ -60,7 +63,7 @@ final class CutoverRun extends WindowRun {
 
     CutoverRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
         super(port, budget, pace, operation, window);
-        this.copied = new CopyMark(port, window.move().slots(), targetShard());
+        this.copied = new CopyMark(port, operation, window, targetShard());
         // The source's writes may be waiting: no other window may have them go on before the slots are given away.
         insistOnWay();
     }
@@ -69,6 +72,7 @@ final class CutoverRun extends WindowRun {
     void copied(List<Long> epochs, Optional<HistoryPoint> history) {
         wholeEpochs = epochs;
         history.ifPresent(copied::set);
+        fresh = true;
     }
 
     private Shard targetShard() {
@@ -120,6 +124,9 @@ final class CutoverRun extends WindowRun {
             closeWithoutTarget(from, to);
             return;
         }
+        if (step != SETTLED && !copied.keepInLog()) {
+            return;
+        }
         if (isLost(from) && step == PURGING) {
             step = SETTLED;
         } else if (isLost(from) && step == SWITCHING && targetTold) {
@@ -143,6 +150,15 @@ final class CutoverRun extends WindowRun {
     }
 
     private void switchOwner(Shard from, Shard to) {
+        if (!fresh && !copied.isLost() && copied.isGivenUpBy(to)) {
+            // Another switch would hide that.
+            if (hasJustReported(to)) {
+                keysLost();
+            }
+            return;
+        }
+        fresh = false;
+        asked = false;
         boolean sourceServes = !port.isChanging(from.id()) && port.servesAsPrimary(from.primary());
         boolean able = sourceServes && !switchFailed;
         if (sourceServes && (port.isChanging(to.id()) || !port.servesAsPrimary(to.primary()))) {
@@ -202,7 +218,7 @@ final class CutoverRun extends WindowRun {
         order(from.primary(), from.id(), order, ORDER_MILLIS, result -> givenAlone = result.done());
     }
 
-    /** Until then the copies at the source may be all there is. The target is asked, since its last report may be older than the switch. */
+    /** Until then the copies at the source may be all there is. */
     private boolean owns(Shard to) {
         if (!serves(to)) {
             return false;
@@ -211,11 +227,9 @@ final class CutoverRun extends WindowRun {
         if (port.owned(to.primary()).containsAll(slots)) {
             return true;
         }
-        if (!asked) {
-            order(to.primary(), to.id(), new Order.Report(), ORDER_MILLIS, result -> asked = result.done());
+        if (!hasJustReported(to)) {
             return false;
         }
-        asked = false;
         keysLost();
         String lost =
                 "shard " + to.id() + " does not own slots " + slots + " that it was given; their keys are kept at "
@@ -226,6 +240,16 @@ final class CutoverRun extends WindowRun {
         }
         retrySoon(lost);
         return false;
+    }
+
+    /** If not, the target is asked: its last report may be older than the switch. */
+    private boolean hasJustReported(Shard to) {
+        boolean answered = asked;
+        asked = false;
+        if (!answered) {
+            order(to.primary(), to.id(), new Order.Report(), ORDER_MILLIS, result -> asked = result.done());
+        }
+        return answered;
     }
 
     /**
@@ -247,7 +271,9 @@ final class CutoverRun extends WindowRun {
 
     /** Neither the target's history nor the keys that it has by now prove any more that clients have deleted the others. */
     private void keysLost() {
-        copied(List.of(), Optional.of(HistoryPoint.NOWHERE));
+        wholeEpochs = List.of();
+        copied.set(HistoryPoint.NOWHERE);
+        copied.keepInLog();
     }
 
     /** The slots went to other shards, without their keys. Where the source is not the one that got them its copies must go. */

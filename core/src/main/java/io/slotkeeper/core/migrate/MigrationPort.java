@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -94,6 +95,9 @@ public interface MigrationPort {
 
     /** Proposes a record, unless one about the same subject is under way. */
     boolean propose(SlotMapRecord record);
+
+    /** Whether every coordinator of the group can read such records, as far as is known. */
+    boolean isReadable(RecordType type);
 
     /** Whether a record about a window is under way. */
     boolean isProposing(long operation, int window);

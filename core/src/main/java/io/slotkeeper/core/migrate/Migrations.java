@@ -21,6 +21,7 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -216,6 +217,11 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean propose(SlotMapRecord record) {
         return context.propose(record);
+    }
+
+    @Override
+    public boolean isReadable(RecordType type) {
+        return context.isReadable(type);
     }
 
     @Override

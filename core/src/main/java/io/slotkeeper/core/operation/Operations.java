@@ -16,17 +16,19 @@ import java.util.stream.Stream;
  *
  * @param all in the order of their ids
  * @param nextId id of the next one
+ * @param copyEnds of switched windows, as far as they were recorded; each goes with its window
  */
-public record Operations(List<Operation> all, long nextId) {
+public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnds) {
     /** How many ended ones are kept. */
     public static final int ENDED_LIMIT = 50;
 
     public Operations {
         all = List.copyOf(all);
+        copyEnds = List.copyOf(copyEnds);
     }
 
     public static Operations none() {
-        return new Operations(List.of(), 1);
+        return new Operations(List.of(), 1, List.of());
     }
 
     public Optional<Operation> find(long id) {
@@ -79,7 +81,7 @@ public record Operations(List<Operation> all, long nextId) {
 
     /** The same without those that have not ended. */
     public Operations ended() {
-        return new Operations(all.stream().filter(o -> !o.isLive()).toList(), nextId);
+        return new Operations(all.stream().filter(o -> !o.isLive()).toList(), nextId, List.of());
     }
 
     /** The oldest that waits. */
@@ -111,7 +113,7 @@ public record Operations(List<Operation> all, long nextId) {
     public Operations plus(Operation operation) {
         List<Operation> next = new ArrayList<>(all);
         next.add(operation);
-        return new Operations(trimmed(next), Math.max(nextId, operation.id() + 1));
+        return new Operations(trimmed(next), Math.max(nextId, operation.id() + 1), copyEnds);
     }
 
     public Operations replace(Operation operation) {
@@ -119,7 +121,22 @@ public record Operations(List<Operation> all, long nextId) {
                 trimmed(all.stream()
                         .map(o -> o.id() == operation.id() ? operation : o)
                         .toList()),
-                nextId);
+                nextId,
+                copyEnds.stream()
+                        .filter(end -> end.operation() != operation.id()
+                                || operation.journal().window(end.window()).isPresent())
+                        .toList());
+    }
+
+    /** Empty for a window that was handed over while some coordinator could not read of it. */
+    public Optional<CopyEnd> copyEnd(long id, int window) {
+        return copyEnds.stream().filter(end -> end.isOf(id, window)).findFirst();
+    }
+
+    /** In place of what was known of its window. */
+    public Operations with(CopyEnd end) {
+        Stream<CopyEnd> others = copyEnds.stream().filter(other -> !other.isOf(end.operation(), end.window()));
+        return new Operations(all, nextId, Stream.concat(others, Stream.of(end)).toList());
     }
 
     private static List<Operation> trimmed(List<Operation> operations) {

@@ -36,6 +36,8 @@ public enum RecordType {
     WINDOW_COPYING(39, WindowCopying.class),
     OPERATION_REPLANNED(40, OperationReplanned.class),
     WINDOW_ENTRUSTED(41, WindowEntrusted.class),
+    WINDOW_SWITCHED(42, WindowSwitched.class, 1),
+    COPY_END_CHANGED(43, CopyEndChanged.class, 1),
     REPLICAS_REQUIRED(20, ReplicasRequired.class),
     LEASE_CHANGED(29, LeaseChanged.class, 1),
     MAINTENANCE_PAUSED(21, MaintenancePaused.class),

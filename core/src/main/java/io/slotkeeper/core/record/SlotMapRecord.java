@@ -24,6 +24,8 @@ public sealed interface SlotMapRecord
                 WindowCopying,
                 WindowEntrusted,
                 WindowHandedOver,
+                WindowSwitched,
+                CopyEndChanged,
                 WindowTurned,
                 WindowsClosed,
                 SlotsSkipped,

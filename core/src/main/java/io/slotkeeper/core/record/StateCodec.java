@@ -11,6 +11,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.CopyEnd;
+import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.Declared;
@@ -27,29 +29,43 @@ public final class StateCodec {
     private static final int WITH_OUTSIDE = 2;
     /** Behind the first one: outside addresses, leases, and what is declared for all nodes. Written only when something was. */
     private static final int WITH_DECLARED = 3;
+    /** As the third one, and behind it where copies have ended. Written only while slots are being switched. */
+    private static final int WITH_COPY_ENDS = 4;
 
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
         BinaryOutput out = new BinaryOutput();
         SortedMap<String, Address> outside = state.map().outside();
-        boolean declares = state.maintenance().declared().revision() > 0;
-        out.putByte(declares ? WITH_DECLARED : outside.isEmpty() ? FORMAT : WITH_OUTSIDE)
-                .putText(state.clusterId())
-                .putBoolean(state.initialized());
+        int format = format(state);
+        out.putByte(format).putText(state.clusterId()).putBoolean(state.initialized());
         state.settings().ifPresent(settings -> FieldCodec.write(out, settings));
         FieldCodec.write(out, Body.of(state));
-        if (declares || !outside.isEmpty()) {
+        if (format >= WITH_OUTSIDE) {
             out.putList(
                     outside.entrySet(), (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
         }
-        if (declares || !state.maintenance().leases().isEmpty()) {
+        if (format >= WITH_DECLARED || !state.maintenance().leases().isEmpty()) {
             out.putNumbers(state.maintenance().leases());
         }
-        if (declares) {
+        if (format >= WITH_DECLARED) {
             FieldCodec.write(out, state.maintenance().declared());
         }
+        if (format >= WITH_COPY_ENDS) {
+            out.putList(state.operations().copyEnds(), FieldCodec::write);
+        }
         return out.toByteArray();
+    }
+
+    /** The oldest that holds everything. */
+    private static int format(ClusterState state) {
+        if (!state.operations().copyEnds().isEmpty()) {
+            return WITH_COPY_ENDS;
+        }
+        if (state.maintenance().declared().revision() > 0) {
+            return WITH_DECLARED;
+        }
+        return state.map().outside().isEmpty() ? FORMAT : WITH_OUTSIDE;
     }
 
     /**
@@ -60,15 +76,22 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_DECLARED) {
+        if (format < FORMAT || format > WITH_COPY_ENDS) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
             ClusterState state = withLeases(format == FORMAT ? read(i) : readWithOutside(i), i);
-            return format < WITH_DECLARED
-                    ? state
-                    : state.withMaintenance(state.maintenance().withDeclared(FieldCodec.read(i, Declared.class)));
+            if (format >= WITH_DECLARED) {
+                state = state.withMaintenance(state.maintenance().withDeclared(FieldCodec.read(i, Declared.class)));
+            }
+            return format >= WITH_COPY_ENDS ? withCopyEnds(state, i) : state;
         });
+    }
+
+    private static ClusterState withCopyEnds(ClusterState state, BinaryInput in) {
+        List<CopyEnd> ends = in.getList(i -> FieldCodec.read(i, CopyEnd.class));
+        return state.withOperations(
+                new Operations(state.operations().all(), state.operations().nextId(), ends));
     }
 
     /** Leases that differ from the settings stand behind everything else, when there are any. */
@@ -105,7 +128,8 @@ public final class StateCodec {
             SortedMap<String, SlotSet> untaken,
             SortedMap<NodeId, String> drained,
             Custody custody,
-            Operations operations,
+            List<Operation> operations,
+            long nextOperation,
             Membership membership) {
         static Body of(ClusterState state) {
             Maintenance maintenance = state.maintenance();
@@ -123,7 +147,8 @@ public final class StateCodec {
                     maintenance.untaken(),
                     maintenance.drained(),
                     maintenance.custody(),
-                    maintenance.operations(),
+                    maintenance.operations().all(),
+                    maintenance.operations().nextId(),
                     maintenance.membership());
         }
 
@@ -147,7 +172,7 @@ public final class StateCodec {
                             untaken,
                             drained,
                             custody,
-                            operations,
+                            new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),
                             Declared.NONE));

@@ -14,13 +14,9 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
-import io.slotkeeper.core.record.WindowCopying;
-import io.slotkeeper.core.record.WindowEntrusted;
-import io.slotkeeper.core.record.WindowHandedOver;
-import io.slotkeeper.core.record.WindowTurned;
-import io.slotkeeper.core.record.WindowsClosed;
-import io.slotkeeper.core.record.WindowsOpened;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
@@ -33,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A log, and the nodes of a cluster. Orders and proposals wait until the test carries them out, in any order, loses them, or drops what
@@ -49,6 +46,9 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     boolean trimming;
     /** Shards whose primary has just started. */
     final Set<String> unproven = new HashSet<>();
+
+    /** Of the records that all coordinators read. */
+    int level = RecordType.NEWEST_LEVEL;
 
     final List<String> warnings = new ArrayList<>();
 
@@ -104,10 +104,16 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public List<OpenSlotGroup> openSlots(Node node) {
-        return nodes.get(node.id()).migrating.entrySet().stream()
-                .map(open -> new OpenSlotGroup(
-                        OpenSlotGroup.Direction.MIGRATING, open.getValue(), SlotSet.of(SlotRange.of(open.getKey()))))
+        FakeSlots slots = nodes.get(node.id());
+        return Stream.concat(
+                        open(OpenSlotGroup.Direction.MIGRATING, slots.migrating),
+                        open(OpenSlotGroup.Direction.IMPORTING, slots.importing))
                 .toList();
+    }
+
+    private static Stream<OpenSlotGroup> open(OpenSlotGroup.Direction direction, Map<Integer, NodeId> marks) {
+        return marks.entrySet().stream()
+                .map(open -> new OpenSlotGroup(direction, open.getValue(), SlotSet.of(SlotRange.of(open.getKey()))));
     }
 
     @Override
@@ -214,7 +220,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public boolean propose(SlotMapRecord record) {
-        String subject = subject(record);
+        String subject = record.subject();
         if (!subjects.add(subject)) {
             return false;
         }
@@ -245,35 +251,14 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
                 record + outcome.rejection().map(r -> " rejected: " + r.text()).orElse(""));
     }
 
-    private static String subject(SlotMapRecord record) {
-        if (record instanceof WindowsOpened opened) {
-            return window(opened.operation(), opened.firstWindow());
-        }
-        if (record instanceof WindowEntrusted entrusted) {
-            return window(entrusted.operation(), entrusted.window());
-        }
-        if (record instanceof WindowHandedOver handed) {
-            return window(handed.operation(), handed.window());
-        }
-        if (record instanceof WindowCopying copying) {
-            return window(copying.operation(), copying.window());
-        }
-        if (record instanceof WindowTurned turned) {
-            return window(turned.operation(), turned.window());
-        }
-        if (record instanceof WindowsClosed closed) {
-            return window(closed.operation(), closed.windows().get(0));
-        }
-        return record.type().name();
-    }
-
-    private static String window(long operation, int number) {
-        return operation + " " + number;
+    @Override
+    public boolean isReadable(RecordType type) {
+        return type.level() <= level;
     }
 
     @Override
     public boolean isProposing(long operation, int window) {
-        return subjects.contains(window(operation, window));
+        return subjects.contains(ProposalSubject.window(operation, window));
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
@@ -98,6 +99,8 @@ class GoldenFilesTest {
                 new WindowCopying(1, 1),
                 new WindowEntrusted(1, 1),
                 new WindowHandedOver(1, 1, 640, 64_000),
+                new WindowSwitched(new WindowHandedOver(1, 1, 640, 64_000), new HistoryPoint(7, 4711)),
+                new CopyEndChanged(1, 1, HistoryPoint.NOWHERE),
                 new WindowTurned(1, 2, true),
                 new WindowsClosed(1, List.of(1, 2)),
                 new SlotsSkipped(1, Samples.move("64"), AT),
@@ -223,6 +226,11 @@ class GoldenFilesTest {
                                 Samples.formed(),
                                 new DeclarationChanged(1, "setting:save", Optional.of(""), AT),
                                 new DeclarationChanged(2, "user:app", Optional.of("on ~* +@all"), AT)),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "state-switched",
+                        Samples.switched(),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(

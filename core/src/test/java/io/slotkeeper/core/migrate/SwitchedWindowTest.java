@@ -1,0 +1,265 @@
+package io.slotkeeper.core.migrate;
+
+import static io.slotkeeper.core.fixture.Samples.AT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.protocol.HistoryFork;
+import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The target gets what it loses after a handover, and not what its clients delete: ten slots of s1 move to s2. */
+class SwitchedWindowTest {
+    private static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, false);
+
+    private final FakePort port = new FakePort(Samples.after(
+            Samples.formed(),
+            new OperationStarted(
+                    1,
+                    new OperationPlan(OperationKind.MOVE, "s2", "move.", List.of(Samples.move("0-9"))),
+                    MoveSettings.DEFAULTS,
+                    AT)));
+
+    private Migrator migrator = new Migrator(port, OPTIONS);
+    private final Random random = new Random(1);
+
+    private void go(int steps) {
+        for (int i = 0; i < steps; i++) {
+            migrator.attend();
+            port.step(random, 0);
+        }
+    }
+
+    private Operation operation() {
+        return port.state.operations().find(1).orElseThrow();
+    }
+
+    /** The source deletes its copies only when the new primary has them all again. */
+    @Test
+    void aNewPrimaryOfTheTargetGetsWhatItLacks() {
+        SlotSet given = goUntilSwitched();
+        Shard target = port.state.map().shard("s2").orElseThrow();
+        port.down.add(target.primary().id());
+        Node heir = replaceTheTargetsPrimary();
+        given.stream().forEach(slot -> {
+            port.node(heir.id()).keys.remove(slot);
+            port.node(heir.id()).copies.remove(slot);
+        });
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.keysEverywhere(SlotSet.parse("0-9"))).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
+        assertThat(given.stream().mapToObj(port.node(heir.id()).keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
+        assertThat(port.trace)
+                .as("what clients have deleted since the copy ended can be told from what was lost")
+                .anyMatch(line -> line.contains("RestoreKeys") && line.contains(FakePort.COPIED.toString()));
+    }
+
+    /** No election says so, and the keys of its other slots are there. */
+    @ParameterizedTest(name = "by another leader: {0}")
+    @ValueSource(booleans = {false, true})
+    void aTargetThatGaveASlotUpGetsItsKeysBack(boolean replaced) {
+        SlotSet given = goUntilTaken();
+        giveUp(given.first());
+        go(200);
+        assertThat(port.warnings).anyMatch(warning -> warning.startsWith("SLOTS_GIVEN_UP"));
+
+        port.node(target().id()).owners.put(given.first(), target().id());
+        if (replaced) {
+            replaceTheLeader();
+        }
+        go(600);
+
+        assertWhole(given);
+    }
+
+    /** It would switch the slots once more, and find the history whole. */
+    @Test
+    void aNewLeaderSeesThatASlotWasGivenUp() {
+        SlotSet given = goUntilTaken();
+        giveUp(given.first());
+        replaceTheLeader();
+        go(600);
+
+        assertWhole(given);
+    }
+
+    @ParameterizedTest(name = "the nodes had switched: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNewLeaderLeavesDeletedWhatClientsHaveDeleted(boolean taken) {
+        SlotSet given = taken ? goUntilTaken() : goUntilSwitched();
+        FakeSlots node = port.node(target().id());
+        replaceTheLeader();
+        goUntilTaken();
+        node.keys.remove(given.first());
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.trace).anyMatch(line -> line.contains("RestoreKeys"));
+        assertThat(node.keys).doesNotContainKey(given.first());
+    }
+
+    /** With some keys back the target would look like one whose clients have deleted the others. */
+    @Test
+    void aNewLeaderEndsWhatTheLastBeganToRestore() {
+        SlotSet given = goUntilTaken();
+        FakeSlots heir = port.node(replaceTheTargetsPrimary().id());
+        given.stream().forEach(heir.keys::remove);
+        while (port.trace.stream()
+                        .filter(line -> line.contains("RestoreKeys[slots=" + given))
+                        .count()
+                < 2) {
+            go(1);
+        }
+        assertThat(given.stream().filter(heir.keys::containsKey)).isNotEmpty().hasSizeLessThan(given.size());
+        replaceTheLeader();
+        go(600);
+
+        assertWhole(given);
+    }
+
+    @Test
+    void theReleaseBeforeCanReadAllThatIsWrittenForIt() {
+        port.level = 0;
+        SlotSet given = goUntilTaken();
+        FakeSlots heir = port.node(replaceTheTargetsPrimary().id());
+        given.stream().forEach(heir.keys::remove);
+        go(600);
+
+        assertWhole(given);
+        assertThat(port.trace).noneMatch(line -> line.contains("WindowSwitched") || line.contains("CopyEndChanged"));
+    }
+
+    /** The second one does not remember the history in which the copy ended. */
+    @ParameterizedTest(name = "each under another leader: {0}")
+    @ValueSource(booleans = {false, true})
+    void theEndOfACopyIsFoundAfterTwoElections(boolean replaced) {
+        goUntilSwitched();
+        port.unproven.add("s2");
+        go(50);
+        HistoryPoint place = FakePort.COPIED;
+        for (int i = 0; i < 2; i++) {
+            port.fork = Optional.of(new HistoryFork(place, place.history() + 1));
+            place = new HistoryPoint(place.history() + 1, place.offset());
+            replaceTheTargetsPrimary();
+            go(50);
+            if (replaced) {
+                replaceTheLeader();
+            }
+        }
+        port.unproven.clear();
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.trace)
+                .filteredOn(line -> line.contains("RestoreKeys"))
+                .first()
+                .asString()
+                .contains(place.toString());
+    }
+
+    @ParameterizedTest(name = "may trim: {0}, owns the slots: {1}")
+    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    void aSuccessorsHistoryProvesNothingIfItsTakeoverMayHaveDeletedKeys(
+            boolean trimming, boolean owns, boolean proves) {
+        port.trimming = trimming;
+        SlotSet given = goUntilSwitched();
+        migrator.attend();
+        Node heir = replaceTheTargetsPrimary();
+        Node owner = owns ? heir : port.state.map().shard("s1").orElseThrow().primary();
+        given.stream().forEach(slot -> port.node(heir.id()).owners.put(slot, owner.id()));
+
+        go(600);
+
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(port.trace)
+                .filteredOn(line -> line.contains("RestoreKeys"))
+                .first()
+                .asString()
+                .contains((proves ? FakePort.COPIED : HistoryPoint.NOWHERE).toString());
+    }
+
+    private Node target() {
+        return port.state.map().shard("s2").orElseThrow().primary();
+    }
+
+    private void giveUp(int slot) {
+        FakeSlots node = port.node(target().id());
+        node.owners.put(
+                slot, port.state.map().shard("s1").orElseThrow().primary().id());
+        node.keys.remove(slot);
+    }
+
+    private void assertWhole(SlotSet given) {
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+        assertThat(given.stream().mapToObj(port.node(target().id()).keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
+    }
+
+    private void replaceTheLeader() {
+        port.loseLeader(random);
+        migrator = new Migrator(port, OPTIONS);
+    }
+
+    private SlotSet goUntilTaken() {
+        SlotSet given = goUntilSwitched();
+        while (!port.owned(target()).containsAll(given)) {
+            go(1);
+        }
+        return given;
+    }
+
+    private Node replaceTheTargetsPrimary() {
+        Shard target = port.state.map().shard("s2").orElseThrow();
+        Node heir = target.replicas().get(0);
+        long epoch = port.state.nextElectionEpoch(target);
+        port.apply(new PrimaryElected(
+                new Election(
+                        "s2",
+                        epoch,
+                        ElectionKind.FAILOVER,
+                        heir.id(),
+                        target.primary().id(),
+                        "PRIMARY_CRASHED",
+                        0,
+                        AT),
+                target.epoch(),
+                "Because."));
+        port.failOver("s2", heir, target.primary().id());
+        port.apply(new PrimaryActivated("s2", epoch, Map.of(), AT));
+        return heir;
+    }
+
+    private SlotSet goUntilSwitched() {
+        while (!port.hasWindow(MoveWindow.State.SWITCHED)) {
+            go(1);
+        }
+        return operation().journal().windows().stream()
+                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
+                .findFirst()
+                .orElseThrow()
+                .move()
+                .slots();
+    }
+}

@@ -1,0 +1,36 @@
+package io.slotkeeper.core.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.operation.CopyEnd;
+import io.slotkeeper.core.protocol.HistoryPoint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CopyEndChangedTest {
+    private static final CopyEndChanged CARRIED = new CopyEndChanged(1, 1, new HistoryPoint(8, 4711));
+
+    @Test
+    void theEpochStaysThatOfTheHandover() {
+        assertThat(Samples.after(Samples.switched(), CARRIED).operations().copyEnds())
+                .containsExactly(new CopyEnd(1, 1, 1, CARRIED.place()));
+    }
+
+    @Test
+    void aLateRecordDoesNotUndoALoss() {
+        ClusterState state = Samples.after(Samples.switched(), new CopyEndChanged(1, 1, HistoryPoint.NOWHERE), CARRIED);
+
+        assertThat(state.operations().copyEnd(1, 1).map(CopyEnd::place)).contains(HistoryPoint.NOWHERE);
+    }
+
+    @Test
+    void nothingIsLeftOfAClosedWindow() {
+        ClusterState closed = Samples.after(Samples.switched(), new WindowsClosed(1, List.of(1)));
+
+        assertThat(StateCodec.encode(closed)[0])
+                .as("the format of the first release")
+                .isOne();
+        assertThat(CARRIED.applyTo(closed).rejection()).isPresent();
+    }
+}
