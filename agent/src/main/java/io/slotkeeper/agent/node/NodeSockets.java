@@ -34,6 +34,8 @@ public final class NodeSockets {
     /** Opens nothing yet. */
     public NodeSockets(Vertx vertx, Optional<RedisTls> tls, int connectMillis) {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(connectMillis);
+        // Else the kernel goes on sending what was given up, and a link that is back delivers an EXEC of a minute ago.
+        options.setSoLinger(0);
         options.setSslHandshakeTimeout(HANDSHAKE_MILLIS).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         this.client =
                 vertx.createNetClient(tls.map(files -> files.secure(options)).orElse(options));
@@ -48,7 +50,7 @@ public final class NodeSockets {
         return client.connect(new ConnectOptions().setRemoteAddress(at).setSsl(encrypted && !address.isUnix()));
     }
 
-    /** Closes all of them. */
+    /** Closes all of them; what has not left this host yet is dropped. */
     public Future<Void> close() {
         return client.close();
     }

@@ -1,0 +1,42 @@
+package io.slotkeeper.agent.node;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.agent.RedisAddress;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NodeSocketsTest {
+    /** More than the other end takes unread, and less than the kernel holds for it. */
+    private static final int BYTES = 12_000;
+
+    /** A peer that does not read holds data back at the sender as a cut link does. */
+    @Test
+    void whatHasNotLeftWhenAConnectionIsGivenUpNeverArrives() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        Vertx vertx = Vertx.vertx();
+        try (ServerSocket node = new ServerSocket()) {
+            node.setReceiveBufferSize(1024);
+            node.bind(new InetSocketAddress(loopback, 0));
+            NodeSockets sockets = new NodeSockets(vertx, Optional.empty(), 10_000);
+            NetSocket socket = sockets.connect(RedisAddress.tcp(loopback.getHostAddress(), node.getLocalPort()))
+                    .await();
+            try (Socket accepted = node.accept()) {
+                socket.write(" ".repeat(BYTES) + "EXEC\r\n").await();
+                sockets.close().await();
+
+                assertThatThrownBy(accepted.getInputStream()::readAllBytes).isInstanceOf(SocketException.class);
+            }
+        } finally {
+            vertx.close().await();
+        }
+    }
+}
