@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param heardNanos when it arrived, on this coordinator's monotonic clock
  * @param processSinceNanos when this coordinator first heard of the node's process of which the report speaks
  * @param departed Hazelcast found the agent's process gone after that report
- * @param former what the node said last as another process, or in another role
+ * @param former what the node said last as another process, or in another role, unless it has left its cluster since
  */
 public record AgentSession(
         AgentReport report, long heardNanos, long processSinceNanos, boolean departed, Optional<NodeView> former) {
@@ -35,12 +35,18 @@ public record AgentSession(
     AgentSession heard(AgentReport newer, long nanos) {
         boolean same = runId(newer).equals(runId(report));
         boolean goesOn = same && role(newer).equals(role(report));
+        Optional<NodeView> before = goesOn || report.view().isEmpty() ? former : report.view();
         return new AgentSession(
-                newer,
-                nanos,
-                same ? processSinceNanos : nanos,
-                false,
-                goesOn || report.view().isEmpty() ? former : report.view());
+                newer, nanos, same ? processSinceNanos : nanos, false, before.filter(view -> !isReset(newer, view)));
+    }
+
+    /** The node has left its cluster. One that has lost its files knows nobody either, but has another id. */
+    private static boolean isReset(AgentReport report, NodeView before) {
+        return report.view()
+                .filter(view -> view.knownNodes() == 1
+                        && view.slots().isEmpty()
+                        && view.id().equals(before.id()))
+                .isPresent();
     }
 
     private static Optional<String> runId(AgentReport report) {

@@ -1,7 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -108,6 +112,28 @@ class RestartedPrimaryScenarioTest {
         cluster.run(5000);
 
         assertThat(cluster.primaryOf("s1")).isSameAs(replica);
+        assertThat(restarts(cluster)).hasSize(1);
+    }
+
+    @Test
+    void theKeysOfANodesFormerShardAreNotSaidToBeLost() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent primary = cluster.primaryOf("s2");
+        FakeAgent replica = cluster.replicasOf("s2").get(0);
+        assertThat(cluster.write(primary, 100)).isTrue();
+        cluster.run(2000);
+        cluster.crash(replica);
+        cluster.restartUnseen(primary, true);
+        cluster.start(replica, true);
+        cluster.run(10_000);
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_SHARD, "s2")));
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.ADD_SHARD, "s2", primary.name(), replica.name())));
+        assertThat(restarts(cluster)).hasSize(1);
+
+        cluster.crash(primary);
+        cluster.run(5000);
+
+        assertThat(cluster.primaryOf("s2")).isSameAs(replica);
         assertThat(restarts(cluster)).hasSize(1);
     }
 
