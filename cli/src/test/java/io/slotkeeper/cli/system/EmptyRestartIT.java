@@ -1,7 +1,9 @@
 package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
@@ -122,6 +124,11 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.server(primary).kill9();
         cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
         assertThat(keys(primary)).isPositive().isLessThan(keys);
+        try (RedisProbe probe = cluster.probe(primary)) {
+            // A node that has just started refuses writes by itself for a while.
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                    .hasMessageContaining("NOREPLICAS"));
+        }
         cluster.restartCoordinator();
         assertReplaced("s1", replica, history);
     }

@@ -21,6 +21,8 @@ public final class DataMemory {
     private Optional<NodeView> seen = Optional.empty();
     /** The present process has read a dump that ends before what the one before it had reached. */
     private boolean beganEarlier;
+    /** The present process took the place of a primary, and does not say where its data comes from. */
+    private boolean beganAnywhere;
     /** The newest election after which a leader let the node's data count. */
     private long election;
     /** The newest election of another node after which a leader had the node go on. */
@@ -30,6 +32,9 @@ public final class DataMemory {
     public void seen(NodeView view) {
         if (seen.filter(before -> !before.runId().equals(view.runId())).isPresent()) {
             beganEarlier = lacksWritesOf(view, seen.get());
+            beganAnywhere = seen.get().role() == NodeRole.PRIMARY
+                    && !view.replicationId().equals(seen.get().replicationId())
+                    && view.resumed().replicationId().isEmpty();
         }
         seen = Optional.of(view);
         outlived = view.role() == NodeRole.PRIMARY ? outlived : 0;
@@ -117,7 +122,7 @@ public final class DataMemory {
     }
 
     /**
-     * Whether a process came back with less than the one before it held, or has yet to say: a replica may hold the rest.
+     * Whether a process came back with less than the one before it held, has yet to say, or cannot: a replica may hold the rest.
      *
      * @param runId the process
      */
@@ -129,9 +134,13 @@ public final class DataMemory {
             return false;
         }
         Optional<Lineage> known = newest.get().lineage();
+        if (known.isEmpty()) {
+            return beganAnywhere
+                    && seen.filter(view -> view.runId().equals(runId)).isPresent();
+        }
         return newest.get().runId().equals(runId)
-                ? known.filter(lineage -> !lineage.covers(former)).isPresent()
-                : known.flatMap(Lineage::last).isPresent();
+                ? !known.get().covers(former)
+                : known.get().last().isPresent();
     }
 
     /**

@@ -20,7 +20,7 @@ public sealed interface LeaseEvent {
      * @param runId its process
      * @param primary it is a primary and owns slots
      * @param fenced it refuses writes because it was told to
-     * @param empty it holds no keys
+     * @param empty it holds no keys, or may lack some that the process before it had
      */
     record NodeSeen(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
 

@@ -9,7 +9,6 @@ import io.slotkeeper.core.protocol.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The agent's side of leases: decides whether its node may accept writes. {@code (state, event, now) → effects}; reads no
@@ -54,10 +53,8 @@ public final class LeaseKeeper {
     private boolean primary;
     /** A lease was granted, or a promotion or a fence ordered, since this keeper began. */
     private boolean guards;
-    /** The node held keys when it was last seen. */
-    private boolean holdsData;
-    /** The node's process has restarted without the keys of the one before, and no leader has decided since. */
-    private boolean lostData;
+
+    private final Restarts restarts = new Restarts();
     /** The shard has no replicas. */
     private boolean alone;
 
@@ -70,8 +67,6 @@ public final class LeaseKeeper {
     private final Endorsements endorsements = new Endorsements();
     private final Fencing fencing = new Fencing();
     private final Standstill standstill = new Standstill();
-    /** When the node's process was first seen, if there was another one before. */
-    private OptionalLong restartedNanos = OptionalLong.empty();
 
     private Optional<Guard> promotion = Optional.empty();
     private boolean fencedByOrder;
@@ -166,9 +161,8 @@ public final class LeaseKeeper {
 
     /** Whether an {@link Order.AllowSync} is about the present process: a later one may have started with older data. */
     public boolean mayFeed(Guard guard) {
-        return restartedNanos.isEmpty()
-                || guard.notAfterNanos() == Long.MAX_VALUE
-                || guard.notAfterNanos() - Order.AllowSync.LASTS_NANOS - restartedNanos.getAsLong() >= 0;
+        return guard.notAfterNanos() == Long.MAX_VALUE
+                || !restarts.isAfter(guard.notAfterNanos() - Order.AllowSync.LASTS_NANOS);
     }
 
     /** Whether the node is fenced once its right to serve is over: see the class. */
@@ -216,19 +210,21 @@ public final class LeaseKeeper {
         timing = grant.timing();
         endorsements.replicas(grant.endorsers());
         guards = true;
-        lostData = false;
+        restarts.decided();
         alone = grant.endorsers().isEmpty();
         holdUntil(grant.sentNanos() + timing.leaseNanos());
     }
 
     private void seen(LeaseEvent.NodeSeen seen, long now) {
         if (!seen.runId().equals(runId)) {
-            restartedNanos = runId.isEmpty() ? OptionalLong.empty() : OptionalLong.of(now);
-            lostData = lostData || holdsData;
+            if (!runId.isEmpty()) {
+                restarts.seen(now);
+            }
             begin(seen, now);
         }
-        holdsData = !seen.empty();
-        lostData = lostData && seen.empty();
+        if (!seen.empty()) {
+            restarts.holdsAsMuch();
+        }
         node = seen.id();
         primary = seen.primary();
         if (!primary) {
@@ -272,7 +268,7 @@ public final class LeaseKeeper {
             promotion = Optional.of(guard);
             timing = promoted.timing();
             guards = true;
-            lostData = false;
+            restarts.decided();
             alone = false;
             endorsements.replicas(List.of());
             holdUntil(promoted.readNanos() + timing.leaseNanos());
@@ -358,7 +354,7 @@ public final class LeaseKeeper {
 
     private void askInTime(long now) {
         boolean due = !holds || now - (untilNanos - timing.askBeforeNanos()) >= 0;
-        if (due && !lostData) {
+        if (due && !restarts.mayLackData()) {
             endorsements.ask(node, runId, timing, now).ifPresent(effects::add);
         }
     }
@@ -381,8 +377,7 @@ public final class LeaseKeeper {
 
     /** How long the node may take to confirm its fence. */
     private long fencePatience() {
-        boolean justStarted =
-                restartedNanos.isPresent() && fencing.sinceNanos() - restartedNanos.getAsLong() < CALM_FENCE_NANOS / 2;
+        boolean justStarted = restarts.isAfter(fencing.sinceNanos() - CALM_FENCE_NANOS / 2);
         return late || justStarted ? CALM_FENCE_NANOS : timing.fenceWithinNanos() / 2;
     }
 

@@ -37,6 +37,20 @@ class DataMemoryTest {
         assertThat(memory.isOlder("run-3")).isFalse();
     }
 
+    /** Redis 6.2 has no functions, and names no history in the dump of a primary. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"a file that names no history, '', -1, true", "a dump of a clean stop, aaaaaaaaaaaa, 901, false"})
+    void withoutALineageOnlyTheDumpCanVouchForARestart(String what, String dump, long firstMissing, boolean older) {
+        DataMemory memory = new DataMemory();
+        memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN));
+        memory.told(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""));
+        assertThat(memory.isOlder("run-1")).isFalse();
+
+        memory.seen(view("run-2", "cccccccccccc", new Resumed(dump, firstMissing)));
+
+        assertThat(memory.isOlder("run-2")).isEqualTo(older);
+    }
+
     @Test
     void notesTheElectionThatMadeTheDataCount() {
         DataMemory memory = new DataMemory();

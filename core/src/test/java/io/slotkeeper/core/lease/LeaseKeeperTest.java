@@ -215,6 +215,32 @@ class LeaseKeeperTest extends KeptNode {
         assertThat(ask(tick(1600)).endorsers()).containsExactly(R2, R3);
     }
 
+    /** The third process has all that the second had, which a container that is restarted again and again will. */
+    @Test
+    void anotherRestartDoesNotMakeOldDataCount() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        step(new LeaseEvent.NodeSeen(Samples.id(1), "y", true, false, true), 600);
+
+        assertThat(step(new LeaseEvent.NodeSeen(Samples.id(1), "z", true, false, false), 700))
+                .noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(tick(900)).noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(keeper.isFenced()).isTrue();
+    }
+
+    @Test
+    void oldDataThatALeaderHasLetCountIsGuardedLikeAnyOther() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        step(new LeaseEvent.NodeSeen(Samples.id(1), "y", true, false, true), 100);
+        grant(1, "y", 200, 210);
+
+        assertThat(step(new LeaseEvent.NodeSeen(Samples.id(1), "z", true, false, true), 600))
+                .noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(tick(900)).noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(keeper.isFenced()).isTrue();
+    }
+
     @Test
     void demotedNodeIsNobodysBusiness() {
         primary("x", 0);
