@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.CopyEnd;
 import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -31,6 +32,8 @@ final class CopyMark {
 
     private long epoch;
     private int questions;
+    /** The process of the present primary, once it has said that it holds the place. */
+    private Optional<String> holder = Optional.empty();
 
     CopyMark(MigrationPort port, long operation, MoveWindow window, Shard target) {
         this.port = port;
@@ -71,6 +74,7 @@ final class CopyMark {
 
     /** Replaces all that was known. */
     void set(HistoryPoint place) {
+        holder = Optional.empty();
         places.clear();
         places.push(place);
     }
@@ -85,12 +89,22 @@ final class CopyMark {
         return questions > 0;
     }
 
-    /** Asks the target's primary, if that is a new one. */
+    /** Carries the place over to the history that the target's primary writes now. */
     void follow(Shard target) {
-        if (target.epoch() == epoch || port.isChanging(target.id()) || !port.isUp(target.primary())) {
+        if (port.isChanging(target.id()) || !port.isUp(target.primary())) {
             return;
         }
-        epoch = target.epoch();
+        if (target.epoch() != epoch) {
+            epoch = target.epoch();
+            elected(target);
+        }
+        if (port.servesAsPrimary(target.primary())) {
+            port.data(target.primary()).ifPresent(this::pass);
+        }
+    }
+
+    private void elected(Shard target) {
+        holder = Optional.empty();
         if (port.mayTrimAtTakeover(target.primary())
                 && !port.owned(target.primary()).containsAll(slots)) {
             // Its history goes through the place all the same.
@@ -102,14 +116,34 @@ final class CopyMark {
 
     private void ask(Shard target) {
         questions++;
+        String asked = port.runId(target.primary());
         Order question = new SlotOrder.CountKeys(SlotSet.empty());
         port.order(target.primary(), target.id(), question, WindowRun.ORDER_MILLIS, result -> {
             questions--;
-            HistoryFork.of(result.figures()).ifPresent(this::pass);
+            HistoryFork.of(result.figures()).flatMap(this::carry).ifPresent(place -> {
+                places.push(place);
+                holder = Optional.of(asked).filter(process -> epoch == target.epoch());
+            });
         });
     }
 
-    private void pass(HistoryFork fork) {
-        places.stream().flatMap(place -> fork.carry(place).stream()).findFirst().ifPresent(places::push);
+    private Optional<HistoryPoint> carry(HistoryFork fork) {
+        return places.stream().flatMap(place -> fork.carry(place).stream()).findFirst();
+    }
+
+    /**
+     * Two primaries name no former history: one that has read its append-only file, and one that had no backlog when its first replica came.
+     */
+    private void pass(DataReport data) {
+        boolean holds = holder.equals(Optional.of(data.runId()))
+                || data.lineage()
+                        .filter(lineage -> places.stream().anyMatch(lineage::isPast))
+                        .isPresent();
+        if (holds) {
+            HistoryPoint beginning = HistoryPoint.of(data.replicationId(), 0);
+            if (places.stream().noneMatch(place -> place.history() == beginning.history())) {
+                places.push(beginning);
+            }
+        }
     }
 }

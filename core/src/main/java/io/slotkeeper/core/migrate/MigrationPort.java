@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
@@ -56,6 +57,12 @@ public interface MigrationPort {
 
     /** Whether a node's takeover may have deleted keys of slots that it did not own, whatever it had marked. */
     boolean mayTrimAtTakeover(Node node);
+
+    /** The process of a node, by its newest report. */
+    String runId(Node node);
+
+    /** What a node's agent has told of the data of its present process. */
+    Optional<DataReport> data(Node node);
 
     /** The config epoch that a node has, by its newest report. */
     long configEpoch(Node node);

@@ -14,6 +14,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.membership.NodesAwaited;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
@@ -89,6 +90,16 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean mayTrimAtTakeover(Node node) {
         return context.sight(node).view().filter(NodeView::mayTrimAtTakeover).isPresent();
+    }
+
+    @Override
+    public String runId(Node node) {
+        return context.sight(node).runId();
+    }
+
+    @Override
+    public Optional<DataReport> data(Node node) {
+        return context.sight(node).data();
     }
 
     @Override

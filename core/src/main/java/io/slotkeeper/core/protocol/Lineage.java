@@ -108,6 +108,13 @@ public record Lineage(List<Point> points, long outlived) {
                 || (isRelatedTo(other) && isOfLaterPrimary(other));
     }
 
+    /** Whether something was noted after that place. The same offset says nothing: that of a primary without replicas stands still. */
+    public boolean isPast(HistoryPoint place) {
+        return points.stream()
+                .map(point -> HistoryPoint.of(point.history, point.offset))
+                .anyMatch(noted -> noted.history() == place.history() && noted.offset() > place.offset());
+    }
+
     private boolean isOfLaterPrimary(Lineage other) {
         long mine = newestElection();
         long theirs = other.newestElection();

@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
@@ -47,6 +48,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     /** Shards whose primary has just started. */
     final Set<String> unproven = new HashSet<>();
 
+    /** What every agent tells. */
+    Optional<DataReport> data = Optional.empty();
     /** Of the records that all coordinators read. */
     int level = RecordType.NEWEST_LEVEL;
 
@@ -124,6 +127,16 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     @Override
     public boolean mayTrimAtTakeover(Node node) {
         return trimming;
+    }
+
+    @Override
+    public String runId(Node node) {
+        return "run of " + node.agent();
+    }
+
+    @Override
+    public Optional<DataReport> data(Node node) {
+        return data;
     }
 
     @Override

@@ -13,8 +13,10 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.OperationStarted;
@@ -173,11 +175,42 @@ class SwitchedWindowTest {
         go(600);
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
-        assertThat(port.trace)
-                .filteredOn(line -> line.contains("RestoreKeys"))
-                .first()
-                .asString()
-                .contains(place.toString());
+        assertThat(firstRestore()).contains(place.toString());
+    }
+
+    /** A server does so when it makes a backlog for its first replica. */
+    @ParameterizedTest(name = "the same process: {0}")
+    @ValueSource(booleans = {false, true})
+    void aSuccessorThatRenamesItsHistoryStillHasAllKeys(boolean same) {
+        goUntilSwitched();
+        port.unproven.add("s2");
+        go(50);
+        port.fork = Optional.of(new HistoryFork(FakePort.COPIED, 8));
+        Node heir = replaceTheTargetsPrimary();
+        go(50);
+        String history = "00000000000a";
+        port.data = Optional.of(
+                new DataReport("a", same ? port.runId(heir) : "another", history, Optional.empty(), 1, -1, 0, ""));
+        port.unproven.clear();
+        go(600);
+
+        assertThat(firstRestore())
+                .contains((same ? HistoryPoint.of(history, 0) : new HistoryPoint(8, FakePort.COPIED.offset()))
+                        .toString());
+    }
+
+    /** The copy has ended at offset 4711 of history 7. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"000000000007:4712:1, true", "000000000007:4711:1, false", "000000000008:9000:1, false"})
+    void theLineageOfATargetThatHasRestartedSaysWhetherItHadAllKeys(String lineage, boolean proves) {
+        goUntilTaken();
+        String history = "00000000000a";
+        port.data =
+                Optional.of(new DataReport("a2", "run", history, Optional.of(Lineage.parse(lineage)), 1, -1, 0, ""));
+        replaceTheLeader();
+        go(600);
+
+        assertThat(firstRestore()).contains((proves ? HistoryPoint.of(history, 0) : FakePort.COPIED).toString());
     }
 
     @ParameterizedTest(name = "may trim: {0}, owns the slots: {1}")
@@ -194,11 +227,14 @@ class SwitchedWindowTest {
         go(600);
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
-        assertThat(port.trace)
-                .filteredOn(line -> line.contains("RestoreKeys"))
-                .first()
-                .asString()
-                .contains((proves ? FakePort.COPIED : HistoryPoint.NOWHERE).toString());
+        assertThat(firstRestore()).contains((proves ? FakePort.COPIED : HistoryPoint.NOWHERE).toString());
+    }
+
+    private String firstRestore() {
+        return port.trace.stream()
+                .filter(line -> line.contains("RestoreKeys"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Node target() {
