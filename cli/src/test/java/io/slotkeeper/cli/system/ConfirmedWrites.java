@@ -38,6 +38,7 @@ final class ConfirmedWrites {
     private final List<Integer> slots;
     private final int replicas;
     private long made;
+    private boolean mayComeBack;
     private volatile boolean writing;
     private Thread writer;
 
@@ -49,6 +50,7 @@ final class ConfirmedWrites {
 
     void start() {
         deleted.clear();
+        mayComeBack = false;
         writing = true;
         writer = new Thread(this::write, "confirmed-writes");
         writer.setDaemon(true);
@@ -61,12 +63,19 @@ final class ConfirmedWrites {
         Await.until(SystemCluster.SOON, () -> "the writer's end", () -> writer == null || !writer.isAlive());
     }
 
+    /** Until the next start. */
+    void letDeletedKeysComeBack() {
+        mayComeBack = true;
+    }
+
     /** Once it has stopped. */
     List<String> differencesAt(List<HostAndPort> members) {
         List<String> differences = new ArrayList<>();
         try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
             present.stream().filter(key -> !cluster.exists(key)).forEach(key -> differences.add(key + " is lost"));
-            deleted.stream().filter(cluster::exists).forEach(key -> differences.add(key + " is back"));
+            deleted.stream()
+                    .filter(key -> !mayComeBack && cluster.exists(key))
+                    .forEach(key -> differences.add(key + " is back"));
         }
         return differences;
     }

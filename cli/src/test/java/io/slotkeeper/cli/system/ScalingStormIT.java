@@ -46,8 +46,7 @@ class ScalingStormIT {
 
         awaitDone(cluster, id);
         storm.assertAllThere();
-        Stream.concat(Stream.of(leaving.primary()), leaving.replicas().stream())
-                .forEach(agent -> awaitEmpty(cluster, agent));
+        leaving.all().forEach(agent -> awaitEmpty(cluster, agent));
         return leaving;
     }
 

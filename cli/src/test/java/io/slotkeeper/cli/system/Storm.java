@@ -30,6 +30,7 @@ final class Storm implements AutoCloseable {
     private static final String REPLICAS = "slotkeeper.storm.replicas";
     private static final String NETWORK = "slotkeeper.storm.network";
     private static final int SHARDS = 3;
+    private static final int HANG_UPS = 10;
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
 
     /** After so long Valkey introduces itself to those that have forgotten it. */
@@ -40,7 +41,20 @@ final class Storm implements AutoCloseable {
         REBOOT,
         REBOOT_OF_REPLICA,
         FREEZE,
+        /** The node alone stands still. */
+        HANG,
+        /** It closes the connections of all clients and replicas. */
+        HANG_UP,
+        CRASH_OF_AGENT,
         CRASH_WITH_LEADER,
+        CRASH_OF_AGENT_WITH_LEADER,
+        FREEZE_OF_LEADER,
+        /** The primary starts again, once or twice, before the leader does. */
+        RESTART_WITHOUT_LEADER,
+        /** Every process of the shard ends. */
+        BLACKOUT,
+        /** Those of the other end too, and the leader. */
+        BLACKOUT_WITH_LEADER,
         /** All nodes have been told to forget the primary at the other end of the move. */
         CRASH_BESIDE_FORGOTTEN,
         SWITCHOVER,
@@ -53,13 +67,23 @@ final class Storm implements AutoCloseable {
         /** The same for a primary and the coordinator. */
         CUT_WITH_LEADER;
 
+        /** The primary starts from its append-only file, and nobody has replaced it by then. */
+        boolean restartsFromFile() {
+            return Boolean.getBoolean(APPEND_ONLY) && name().matches("RESTART.*|BLACKOUT.*");
+        }
+
         boolean isPossible() {
-            return !name().startsWith("CUT") || Boolean.getBoolean(NETWORK);
+            return (!name().startsWith("CUT") || Boolean.getBoolean(NETWORK))
+                    && (!name().startsWith("BLACKOUT") || Boolean.getBoolean(APPEND_ONLY));
         }
     }
 
     /** A shard and the agents of its nodes, at one moment. */
-    record Hosts(String shard, String primary, List<String> replicas) {}
+    record Hosts(String shard, String primary, List<String> replicas) {
+        Stream<String> all() {
+            return Stream.concat(Stream.of(primary), replicas.stream());
+        }
+    }
 
     private final Random random = new Random();
     private final List<Fault> faults = Stream.of(Fault.values())
@@ -158,17 +182,35 @@ final class Storm implements AutoCloseable {
 
     /** @param other the other end of a move */
     void strike(Fault fault, Hosts hosts, Hosts other) {
+        if (fault.restartsFromFile()) {
+            // If it hits a target right after a switch: a limit in docs/design/slots.md.
+            writes.letDeletedKeysComeBack();
+        }
         switch (fault) {
             case CRASH -> crash(hosts.primary);
             case REBOOT -> reboot(hosts.primary);
             case REBOOT_OF_REPLICA -> reboot(any(hosts.replicas));
             case FREEZE -> freeze(hosts.primary);
-            case CRASH_WITH_LEADER -> {
-                cluster.coordinator().kill9();
-                cluster.restartCoordinator();
-                crash(hosts.primary);
-                cluster.awaitCoordinator();
+            case HANG -> hang(hosts.primary);
+            case HANG_UP -> hangUp(hosts.primary);
+            case CRASH_OF_AGENT -> crashAgent(hosts.primary);
+            case CRASH_WITH_LEADER -> whileLeaderRestarts(() -> crash(hosts.primary));
+            case CRASH_OF_AGENT_WITH_LEADER -> whileLeaderRestarts(() -> crashAgent(hosts.primary));
+            case FREEZE_OF_LEADER -> {
+                cluster.coordinator().freeze();
+                pass(any(DOWN_MILLIS));
+                cluster.coordinator().thaw();
             }
+            case RESTART_WITHOUT_LEADER ->
+                withoutLeader(() -> {
+                    for (int left = any(List.of(1, 2)); left > 0; left--) {
+                        restart(hosts.primary);
+                    }
+                });
+            case BLACKOUT -> blackout(hosts.all());
+            case BLACKOUT_WITH_LEADER ->
+                withoutLeader(
+                        () -> blackout(Stream.concat(hosts.all(), other.all()).distinct()));
             case CRASH_BESIDE_FORGOTTEN -> {
                 forget(other.primary, hosts.primary);
                 crash(cluster.primary(hosts.shard));
@@ -201,6 +243,58 @@ final class Storm implements AutoCloseable {
     private void crash(String node) {
         cluster.server(node).kill9();
         pass(any(DOWN_MILLIS));
+    }
+
+    private void crashAgent(String node) {
+        cluster.agent(node).kill9();
+        pass(any(DOWN_MILLIS));
+    }
+
+    private void whileLeaderRestarts(Runnable fault) {
+        cluster.coordinator().kill9();
+        cluster.restartCoordinator();
+        fault.run();
+        cluster.awaitCoordinator();
+    }
+
+    private void withoutLeader(Runnable fault) {
+        cluster.coordinator().kill9();
+        fault.run();
+        cluster.restartCoordinator();
+        cluster.awaitCoordinator();
+    }
+
+    /** For long enough to take writes, if nothing fences it. */
+    private void restart(String node) {
+        cluster.server(node).kill9();
+        cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
+        pass(2 * NODE_TIMEOUT_MILLIS);
+    }
+
+    private void blackout(Stream<String> nodes) {
+        List<String> all = shuffled(nodes.toList());
+        all.forEach(node -> cluster.agent(node).kill9());
+        all.forEach(node -> cluster.server(node).kill9());
+        pass(any(DOWN_MILLIS));
+        cluster.agents().startMissing();
+    }
+
+    private void hang(String node) {
+        cluster.server(node).sigstop();
+        pass(any(DOWN_MILLIS));
+        // Its agent may have ended it.
+        if (cluster.server(node).isAlive()) {
+            cluster.server(node).sigcont();
+        }
+    }
+
+    private void hangUp(String node) {
+        for (int i = 0; i < HANG_UPS && cluster.server(node).isAlive(); i++) {
+            try (RedisProbe probe = cluster.probe(node)) {
+                probe.command("CLIENT", "KILL", "TYPE", any(List.of("normal", "replica")));
+            }
+            passUpTo(300);
+        }
     }
 
     /** The node is back long before its agent. */
