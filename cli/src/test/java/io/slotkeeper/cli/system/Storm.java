@@ -3,19 +3,14 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
-import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.TestNetwork;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,13 +23,9 @@ final class Storm implements AutoCloseable {
     private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final String ATOMIC = "slotkeeper.storm.atomic";
     private static final String REPLICAS = "slotkeeper.storm.replicas";
+    private static final String COORDINATORS = "slotkeeper.storm.coordinators";
     private static final String NETWORK = "slotkeeper.storm.network";
     private static final int SHARDS = 3;
-    private static final int HANG_UPS = 10;
-    private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
-
-    /** After so long Valkey introduces itself to those that have forgotten it. */
-    private static final int NODE_TIMEOUT_MILLIS = 2000;
 
     enum Fault {
         CRASH,
@@ -64,7 +55,7 @@ final class Storm implements AutoCloseable {
         CUT_FROM_OTHER_END,
         /** The two primaries reach nobody but each other. */
         CUT_WITH_OTHER_END,
-        /** The same for a primary and the coordinator. */
+        /** The same for a primary and the leader. */
         CUT_WITH_LEADER;
 
         /** The primary starts from its append-only file, and nobody has replaced it by then. */
@@ -90,10 +81,10 @@ final class Storm implements AutoCloseable {
             .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, ".*")))
             .toList();
     private final SystemCluster cluster;
+    private final Strikes strikes;
     private final SlotData data;
     private final ConfirmedWrites writes;
     private final List<Integer> slots;
-    private OptionalLong forgottenNanos = OptionalLong.empty();
 
     /** @param slots those that will move */
     Storm(String name, List<Integer> slots) {
@@ -101,18 +92,22 @@ final class Storm implements AutoCloseable {
         this.slots = slots;
         SystemOptions options = SystemOptions.of(name, SHARDS, Integer.getInteger(REPLICAS, 1));
         this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes()))
+                .withCoordinators(Integer.getInteger(COORDINATORS, 1))
                 .withAgentsApart()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
+        this.strikes = new Strikes(cluster, random);
         this.data = new SlotData(cluster.addresses());
         this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
     }
 
     private static Places places(int nodes) {
         Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
+        Stream<String> coordinators =
+                IntStream.rangeClosed(1, Integer.getInteger(COORDINATORS, 1)).mapToObj(i -> "c" + i);
         return Boolean.getBoolean(NETWORK)
-                ? Places.on(TestNetwork.create(
-                        Stream.concat(Stream.of("c1"), agents).toList()))
+                ? Places.on(
+                        TestNetwork.create(Stream.concat(coordinators, agents).toList()))
                 : Places.LOOPBACK;
     }
 
@@ -186,144 +181,12 @@ final class Storm implements AutoCloseable {
             // If it hits a target right after a switch: a limit in docs/design/slots.md.
             writes.letDeletedKeysComeBack();
         }
-        switch (fault) {
-            case CRASH -> crash(hosts.primary);
-            case REBOOT -> reboot(hosts.primary);
-            case REBOOT_OF_REPLICA -> reboot(any(hosts.replicas));
-            case FREEZE -> freeze(hosts.primary);
-            case HANG -> hang(hosts.primary);
-            case HANG_UP -> hangUp(hosts.primary);
-            case CRASH_OF_AGENT -> crashAgent(hosts.primary);
-            case CRASH_WITH_LEADER -> whileLeaderRestarts(() -> crash(hosts.primary));
-            case CRASH_OF_AGENT_WITH_LEADER -> whileLeaderRestarts(() -> crashAgent(hosts.primary));
-            case FREEZE_OF_LEADER -> {
-                cluster.coordinator().freeze();
-                pass(any(DOWN_MILLIS));
-                cluster.coordinator().thaw();
-            }
-            case RESTART_WITHOUT_LEADER ->
-                withoutLeader(() -> {
-                    for (int left = any(List.of(1, 2)); left > 0; left--) {
-                        restart(hosts.primary);
-                    }
-                });
-            case BLACKOUT -> blackout(hosts.all());
-            case BLACKOUT_WITH_LEADER ->
-                withoutLeader(
-                        () -> blackout(Stream.concat(hosts.all(), other.all()).distinct()));
-            case CRASH_BESIDE_FORGOTTEN -> {
-                forget(other.primary, hosts.primary);
-                crash(cluster.primary(hosts.shard));
-            }
-            case SWITCHOVER -> cluster.cli("switchover", hosts.shard);
-            case CUT -> cut(network -> network.cut(cluster.host(hosts.primary)));
-            case CUT_INWARDS -> cut(network -> network.cutIn(cluster.host(hosts.primary)));
-            case CUT_OUTWARDS -> cut(network -> network.cutOut(cluster.host(hosts.primary)));
-            case CUT_FROM_OTHER_END ->
-                cut(network -> network.cutBetween(hostsOf(hosts.primary), hostsOf(other.primary)));
-            case CUT_WITH_OTHER_END -> cut(network -> network.island(hostsOf(hosts.primary, other.primary)));
-            case CUT_WITH_LEADER -> cut(network -> network.island(hostsOf(hosts.primary, "c1")));
-        }
+        strikes.strike(fault, hosts, other);
     }
 
     /** Waits until nobody has to forget a node any more that {@link Fault#CRASH_BESIDE_FORGOTTEN} has named. */
     void outlastBans() {
-        forgottenNanos.ifPresent(since -> Await.pass(since, Duration.ofMillis(Bans.MILLIS)));
-    }
-
-    private void forget(String forgotten, String node) {
-        String id = cluster.nodeId(forgotten);
-        try (RedisProbe probe = cluster.probe(node)) {
-            Await.asserted(SystemCluster.START, () -> probe.command("CLUSTER", "FORGET", id));
-        }
-        forgottenNanos = OptionalLong.of(System.nanoTime());
-        pass(2 * NODE_TIMEOUT_MILLIS);
-    }
-
-    private void crash(String node) {
-        cluster.server(node).kill9();
-        pass(any(DOWN_MILLIS));
-    }
-
-    private void crashAgent(String node) {
-        cluster.agent(node).kill9();
-        pass(any(DOWN_MILLIS));
-    }
-
-    private void whileLeaderRestarts(Runnable fault) {
-        cluster.coordinator().kill9();
-        cluster.restartCoordinator();
-        fault.run();
-        cluster.awaitCoordinator();
-    }
-
-    private void withoutLeader(Runnable fault) {
-        cluster.coordinator().kill9();
-        fault.run();
-        cluster.restartCoordinator();
-        cluster.awaitCoordinator();
-    }
-
-    /** For long enough to take writes, if nothing fences it. */
-    private void restart(String node) {
-        cluster.server(node).kill9();
-        cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
-        pass(2 * NODE_TIMEOUT_MILLIS);
-    }
-
-    private void blackout(Stream<String> nodes) {
-        List<String> all = shuffled(nodes.toList());
-        all.forEach(node -> cluster.agent(node).kill9());
-        all.forEach(node -> cluster.server(node).kill9());
-        pass(any(DOWN_MILLIS));
-        cluster.agents().startMissing();
-    }
-
-    private void hang(String node) {
-        cluster.server(node).sigstop();
-        pass(any(DOWN_MILLIS));
-        // Its agent may have ended it.
-        if (cluster.server(node).isAlive()) {
-            cluster.server(node).sigcont();
-        }
-    }
-
-    private void hangUp(String node) {
-        for (int i = 0; i < HANG_UPS && cluster.server(node).isAlive(); i++) {
-            try (RedisProbe probe = cluster.probe(node)) {
-                probe.command("CLIENT", "KILL", "TYPE", any(List.of("normal", "replica")));
-            }
-            passUpTo(300);
-        }
-    }
-
-    /** The node is back long before its agent. */
-    private void reboot(String node) {
-        cluster.agent(node).kill9();
-        crash(node);
-        cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
-        try (RedisProbe probe = cluster.probe(node)) {
-            probe.command("CONFIG", "SET", "cluster-node-timeout", Integer.toString(NODE_TIMEOUT_MILLIS));
-        }
-        pass(2 * NODE_TIMEOUT_MILLIS);
-    }
-
-    private void freeze(String node) {
-        cluster.agent(node).freeze();
-        cluster.server(node).sigstop();
-        pass(any(DOWN_MILLIS));
-        cluster.server(node).sigcont();
-        cluster.agent(node).thaw();
-    }
-
-    private void cut(Consumer<TestNetwork> cut) {
-        cut.accept(cluster.network());
-        pass(any(DOWN_MILLIS.subList(1, DOWN_MILLIS.size())));
-        cluster.network().heal();
-    }
-
-    private List<Host> hostsOf(String... parts) {
-        return Stream.of(parts).distinct().map(cluster::host).toList();
+        strikes.outlastBans();
     }
 
     <T> T any(List<T> choices) {
@@ -338,11 +201,7 @@ final class Storm implements AutoCloseable {
 
     /** When a fault comes is part of it. */
     void passUpTo(int millis) {
-        pass(random.nextInt(millis));
-    }
-
-    private static void pass(int millis) {
-        Await.pass(System.nanoTime(), Duration.ofMillis(millis));
+        Strikes.pass(random.nextInt(millis));
     }
 
     @Override
