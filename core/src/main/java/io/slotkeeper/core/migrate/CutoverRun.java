@@ -137,7 +137,8 @@ final class CutoverRun extends WindowRun {
             case SWITCHING -> switchOwner(from, to);
             case TELLING -> tellOthers(to);
             case PURGING -> {
-                if (!port.isChanging(from.id()) && owns(to)) {
+                // What a primary lacks that is about to be replaced says nothing of its successor.
+                if (!port.isChanging(from.id()) && !port.isChanging(to.id()) && !isUnproven(to) && owns(to)) {
                     if (wholeEpochs.equals(epochs(from, to))) {
                         purge(from, window().move().slots(), target, SETTLED);
                     } else if (!copied.isAsking()) {

@@ -178,6 +178,26 @@ class SwitchedWindowTest {
         assertThat(firstRestore()).contains(place.toString());
     }
 
+    /** It has restarted empty; its replica has all keys, less those that clients have deleted. */
+    @ParameterizedTest(name = "its successor is elected: {0}")
+    @ValueSource(booleans = {false, true})
+    void nothingIsAskedOfAPrimaryThatMayBeReplaced(boolean elected) {
+        SlotSet given = goUntilTaken();
+        replaceTheLeader();
+        while (port.pending.stream().noneMatch(next -> next.what().contains("RestoreKeys[slots=" + given))) {
+            port.step(random, 0);
+            migrator.attend();
+        }
+        (elected ? port.changing : port.unproven).add("s2");
+        port.pending.forEach(lost -> lost.lose().run());
+        port.pending.clear();
+        port.trace.clear();
+        go(200);
+
+        assertThat(port.trace)
+                .noneMatch(line -> line.contains("RestoreKeys") || line.contains("PurgeSlots[slots=" + given));
+    }
+
     /** A server does so when it makes a backlog for its first replica. */
     @ParameterizedTest(name = "the same process: {0}")
     @ValueSource(booleans = {false, true})
