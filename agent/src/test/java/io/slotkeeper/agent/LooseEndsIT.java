@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.Order;
@@ -17,8 +18,10 @@ import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServerOptions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Open slots and nodes without connection, as real Redis processes tell them, and how an agent ends them. */
 class LooseEndsIT {
     private static final int SLOT = KeySlot.of("foo");
+    private static final int PURGES = 10;
     private static final SlotSet SLOTS = SlotSet.of(SlotRange.of(SLOT));
 
     static Stream<RedisBinary> binaries() {
@@ -102,6 +106,41 @@ class LooseEndsIT {
             assertThat((String) target.command("CLUSTER", "NODES"))
                     .containsOnlyOnce("[")
                     .contains("[8-<-" + source.nodeId() + "]");
+        }
+    }
+
+    /** A node that keeps forgetting the slots' owner closes their marks as this test does, and Redis 8 hides their keys then. */
+    @ParameterizedTest
+    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    void copiesAreNotTakenForDeletedWhenTheirMarksGo(RedisBinary binary) {
+        try (AgentHarness harness = formed(binary);
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            Order purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 50);
+            for (int round = 0; round < PURGES; round++) {
+                target.command(
+                        "CLUSTER",
+                        "SETSLOT",
+                        "" + SLOT,
+                        "IMPORTING",
+                        harness.id(0).hex());
+                Awaitility.await().pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
+                    target.command("ASKING");
+                    return target.command("SET", "foo", "copy").equals("OK");
+                });
+                CompletableFuture<CommandReply> reply = CompletableFuture.supplyAsync(() -> harness.order(1, purge));
+                while (!reply.isDone()) {
+                    target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
+                }
+                if (reply.join().result() == Result.DONE
+                        && MoveFigures.of(reply.join().figures()).left() == 0) {
+                    assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset())
+                            .isZero();
+                }
+            }
+            Awaitility.await()
+                    .until(() ->
+                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
+            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isZero();
         }
     }
 

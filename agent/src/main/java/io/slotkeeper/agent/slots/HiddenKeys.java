@@ -42,6 +42,23 @@ final class HiddenKeys {
         });
     }
 
+    /**
+     * Fails unless the node still owns or imports all of these. It drops the marks that name a node which it forgets, and to have found no key
+     * since then says nothing.
+     */
+    static Future<Void> requireShown(NodeCommands node, SlotSet slots) {
+        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+            if (reply.isError()) {
+                return Future.failedFuture(reply.error());
+            }
+            ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
+            SlotSet hidden = slots.minus(self.slots()).minus(self.imports());
+            return hidden.isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture("slots " + hidden + " lost their marks while their keys were looked for");
+        });
+    }
+
     private static List<NodeReply> counts(List<NodeReply> replies, int marked) {
         List<NodeReply> counts = new ArrayList<>(replies.subList(STEPS * marked, replies.size()));
         IntStream.range(0, marked).forEach(i -> {

@@ -34,6 +34,8 @@ final class KeyRestore {
     private final MissingKeys missing;
     /** Slots whose keys are still to be listed. */
     private SlotSet unlisted;
+    /** All that are or were. */
+    private SlotSet listed = SlotSet.empty();
 
     private Future<Integer> turn = Future.succeededFuture();
 
@@ -63,7 +65,8 @@ final class KeyRestore {
                 .compose(deleted ->
                         deleted ? Future.succeededFuture(slots) : held.open().compose(open -> withoutCopies()))
                 .map(needless -> {
-                    unlisted = slots.minus(needless);
+                    listed = slots.minus(needless);
+                    unlisted = listed;
                     return left();
                 });
         return turn;
@@ -91,9 +94,17 @@ final class KeyRestore {
         if (turn.isComplete()) {
             long until = System.nanoTime() + millis * 1_000_000;
             turn = Retry.until(
-                    () -> nextBatch().compose(this::restore).map(sent -> leftIfOver(until)), Future::succeededFuture);
+                    () -> nextBatch()
+                            .compose(this::restore)
+                            .compose(sent -> confirmEnd())
+                            .map(sure -> leftIfOver(until)),
+                    Future::succeededFuture);
         }
         return turn;
+    }
+
+    private Future<Void> confirmEnd() {
+        return left() == 0 ? HiddenKeys.requireShown(node, listed) : Future.succeededFuture();
     }
 
     private Optional<Integer> leftIfOver(long untilNanos) {

@@ -75,15 +75,23 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
 
     /** Nothing may be left, whatever was counted before. Where keys are hidden, a count says nothing unless the slots could be marked. */
     private Future<Outcome> look(SlotOrder.PurgeSlots order, Permit permit, long until) {
-        return node.run(AtomicSlotsHandler.COMMAND)
-                .compose(known -> AtomicSlotsHandler.takesSlots(known)
-                        ? node.run(marks(order))
-                        : Future.succeededFuture(List.of()))
-                .compose(shown -> refusal(
-                                shown.stream().filter(reply -> !reply.error().contains(OWN_SLOT)))
-                        .map(Future::succeededFuture)
-                        .orElseGet(() -> node.ask(SlotCommands.count(order.slots()))
-                                .compose(counts -> purge(order, permit, Holding.of(order.slots(), counts), until))));
+        return node.run(AtomicSlotsHandler.COMMAND).compose(known -> {
+            boolean hides = AtomicSlotsHandler.takesSlots(known);
+            return (hides ? node.run(marks(order)) : Future.succeededFuture(List.<NodeReply>of()))
+                    .compose(shown -> refusal(shown.stream()
+                                    .filter(reply -> !reply.error().contains(OWN_SLOT)))
+                            .map(Future::succeededFuture)
+                            .orElseGet(() -> count(order.slots(), hides)
+                                    .compose(holding -> purge(order, permit, holding, until), Outcome::givenUp)));
+        });
+    }
+
+    private Future<List<Holding>> count(SlotSet slots, boolean hides) {
+        return node.ask(SlotCommands.count(slots))
+                .map(counts -> Holding.of(slots, counts))
+                .compose(holding -> hides && holding.isEmpty()
+                        ? HiddenKeys.requireShown(node, slots).map(holding)
+                        : Future.succeededFuture(holding));
     }
 
     private static Optional<Outcome> refusal(Stream<NodeReply> marked) {
