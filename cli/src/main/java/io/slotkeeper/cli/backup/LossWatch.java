@@ -64,10 +64,9 @@ public final class LossWatch implements Closeable {
     private Map<String, Server> servers() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
-            target.refresh();
             try {
                 Map<String, Server> now = new HashMap<>();
-                for (ShardMap.Shard shard : target.shards()) {
+                for (ShardMap.Shard shard : target.presentShards()) {
                     now.put(shard.id(), server(shard));
                 }
                 return now;
@@ -88,6 +87,9 @@ public final class LossWatch implements Closeable {
         if (link == null) {
             link = NodeLink.open(node, target.access());
             links.put(node, link);
+        }
+        if (!link.require("INFO", "replication").info("role").equals("master")) {
+            throw new IOException(node + " is no primary any more, and the coordinators name no other");
         }
         String run = link.require("INFO", "server").info("run_id");
         Answer stats = link.require("INFO", "stats");

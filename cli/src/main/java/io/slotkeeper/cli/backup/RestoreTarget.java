@@ -75,11 +75,19 @@ public final class RestoreTarget {
     /** Asks again where the slots are. A shard that has no primary now will have one soon. */
     public void refresh() {
         if (isOld()) {
-            try {
-                take(ShardMap.of(client));
-            } catch (CommandFailure e) {
-                LOG.debug("The slot map stays as it was", e);
-            }
+            presentShards();
+        }
+    }
+
+    /** Asks however lately that was done; as they were if no coordinator answers. */
+    List<ShardMap.Shard> presentShards() {
+        try {
+            ShardMap fresh = ShardMap.of(client);
+            take(fresh);
+            return fresh.shards();
+        } catch (CommandFailure e) {
+            LOG.debug("The slot map stays as it was", e);
+            return shards();
         }
     }
 
