@@ -114,9 +114,9 @@ final class MigrateRun extends WindowRun {
     @Override
     boolean isUnmarked() {
         return window().state() == MoveWindow.State.OPEN
-                && !inherited
                 && !targetNeeded
-                && ManualMoves.areRuledOut(port, window().move());
+                && ManualMoves.areRuledOut(port, window().move())
+                && (!inherited || ManualMoves.wouldShow(port, window().move()));
     }
 
     @Override

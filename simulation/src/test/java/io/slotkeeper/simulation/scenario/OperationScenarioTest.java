@@ -20,6 +20,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.request.CustodyWish;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
@@ -30,6 +31,9 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,9 +81,9 @@ class OperationScenarioTest {
         assertThat(cluster.primaryOf("s2").node().role).isEqualTo(NodeRole.PRIMARY);
     }
 
-    /** With a mark it would send clients to the target, and the keys would have to follow one by one. Another leader cannot know that none has. */
+    /** With a mark it would send clients to the target, and the keys would have to follow one by one. */
     @ParameterizedTest
-    @CsvSource({"false, false, 0", "true, false, 1", "false, true, 1"})
+    @CsvSource({"false, false, 0", "true, false, 1", "false, true, 0", "true, true, 1"})
     void theSuccessorOfASourceGetsMarksOnlyIfKeysMayHaveLeft(boolean byHand, boolean anotherLeader, int marks) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
@@ -88,31 +92,47 @@ class OperationScenarioTest {
         } else {
             accepted(cluster, request(OperationKind.MOVE, "s2"));
         }
-        assertThat(cluster.runUntil(
-                        () -> cluster.log()
-                                .state()
-                                .operations()
-                                .windows()
-                                .findAny()
-                                .isPresent(),
-                        120_000))
-                .isTrue();
+        awaitWindow(cluster);
 
         if (anotherLeader) {
             cluster.changeLeader();
         }
         cluster.crash(source);
 
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 5000))
+        assertThat(marksOfSuccessor(cluster, "s1")).hasSize(marks);
+    }
+
+    @Test
+    void aNewLeaderThatHearsNeitherEndOfAWindowAssumesThatKeysHaveLeft() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        accepted(cluster, request(OperationKind.MOVE, "s2"));
+        awaitWindow(cluster);
+
+        cluster.isolate(cluster.primaryOf("s1"));
+        cluster.isolate(cluster.primaryOf("s2"));
+        cluster.changeLeader();
+
+        assertThat(marksOfSuccessor(cluster, "s1")).extracting(SlotMark::kind).containsExactly(SlotMark.Kind.MIGRATING);
+    }
+
+    private static void awaitWindow(StagedCluster cluster) {
+        assertThat(cluster.runUntil(() -> windows(cluster).findAny().isPresent(), 120_000))
                 .isTrue();
-        assertThat(cluster.log().state().operations().windows().map(MoveWindow::state))
-                .containsExactly(MoveWindow.State.OPEN);
-        assertThat(((Order.Promote) cluster.sent(Order.Promote.class)
-                                .get(0)
-                                .command()
-                                .order())
-                        .marks())
-                .hasSize(marks);
+    }
+
+    private static Stream<MoveWindow> windows(StagedCluster cluster) {
+        return cluster.log().state().operations().windows();
+    }
+
+    /** Of a promotion that is ordered while the only window is open. */
+    private static List<SlotMark> marksOfSuccessor(StagedCluster cluster, String shard) {
+        Supplier<Optional<Order.Promote>> promotion = () -> cluster.sent(Order.Promote.class).stream()
+                .filter(sent -> sent.command().guard().shard().equals(shard))
+                .map(sent -> (Order.Promote) sent.command().order())
+                .findFirst();
+        assertThat(cluster.runUntil(() -> promotion.get().isPresent(), 30_000)).isTrue();
+        assertThat(windows(cluster).map(MoveWindow::state)).containsExactly(MoveWindow.State.OPEN);
+        return promotion.get().orElseThrow().marks();
     }
 
     @Test
