@@ -1,9 +1,7 @@
 package io.slotkeeper.cli.system;
 
 import io.slotkeeper.testkit.HashTags;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
 /**
- * Makes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
+ * Makes, changes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
  * write right after a change of owner is what tells a target that has lost keys from one that never had any.
  */
 final class ConfirmedWrites {
@@ -32,7 +30,10 @@ final class ConfirmedWrites {
 
     private final Random random = new Random();
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
-    private final Deque<String> present = new ArrayDeque<>();
+    private final List<String> present = new ArrayList<>();
+    /** Confirmed elements of each present list. A push that comes late makes none shorter, and brings none back. */
+    private final Map<String, Long> lengths = new HashMap<>();
+
     private final List<String> deleted = new ArrayList<>();
     private final List<HostAndPort> nodes;
     private final List<Integer> slots;
@@ -72,7 +73,12 @@ final class ConfirmedWrites {
     List<String> differencesAt(List<HostAndPort> members) {
         List<String> differences = new ArrayList<>();
         try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
-            present.stream().filter(key -> !cluster.exists(key)).forEach(key -> differences.add(key + " is lost"));
+            for (String key : present) {
+                long length = cluster.llen(key);
+                if (length < lengths.get(key)) {
+                    differences.add(key + " has " + length + " of " + lengths.get(key) + " elements");
+                }
+            }
             deleted.stream()
                     .filter(key -> !mayComeBack && cluster.exists(key))
                     .forEach(key -> differences.add(key + " is back"));
@@ -83,11 +89,14 @@ final class ConfirmedWrites {
     private void write() {
         while (writing) {
             String key = "w" + made++ + "{" + HashTags.forSlot(slots.get(random.nextInt(slots.size()))) + "}";
-            if (isConfirmed(node -> node.set(key, "confirmed"))) {
-                present.addLast(key);
+            if (isConfirmed(node -> node.rpush(key, "first"))) {
+                present.add(key);
+                lengths.put(key, 1L);
+                lengthen(present.get(random.nextInt(present.size())));
             }
             if (present.size() > KEPT) {
-                String oldest = present.removeFirst();
+                String oldest = present.remove(0);
+                lengths.remove(oldest);
                 if (isConfirmed(node -> node.del(oldest))) {
                     deleted.add(oldest);
                 }
@@ -96,6 +105,12 @@ final class ConfirmedWrites {
         }
         connections.values().forEach(Jedis::close);
         connections.clear();
+    }
+
+    private void lengthen(String key) {
+        if (isConfirmed(node -> node.rpushx(key, "more"))) {
+            lengths.merge(key, 1L, Long::sum);
+        }
     }
 
     /** Begins at any node, so that those are asked too that have yet to hear of a change. */

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.system.MigrationIT.Pair;
 import io.slotkeeper.cli.system.Storm.Fault;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,13 +21,24 @@ import org.junit.jupiter.api.Test;
 class MoveStormIT {
     private static final Duration AGREED_FOR = Duration.ofSeconds(2);
 
+    private static final List<Start> STARTS = Stream.of(Start.values())
+            .filter(start -> start.name().matches(System.getProperty("slotkeeper.storm.starts", ".*")))
+            .toList();
+
     /** How the move begins that a fault meets. */
     private enum Start {
         ORDERED,
+        /** It is ordered, and paused right before the fault. */
+        PAUSED,
+        ABORTED,
         /** A tool has given up in the middle of some slots, and the move is ordered to finish them. */
         AFTER_A_TOOL,
         /** The same, but the fault comes before the order. */
-        BY_A_TOOL
+        BY_A_TOOL;
+
+        boolean isHalfDone() {
+            return this == AFTER_A_TOOL || this == BY_A_TOOL;
+        }
     }
 
     private record Strike(Fault fault, String shard) {}
@@ -41,7 +54,7 @@ class MoveStormIT {
     private static void play(Storm storm, int round) {
         SystemCluster cluster = storm.cluster();
         Pair pair = MigrationIT.pair(cluster);
-        Start start = storm.any(List.of(Start.values()));
+        Start start = storm.any(STARTS);
         List<Strike> strikes = strikes(storm, pair, start);
         System.out.println("round " + round + ": " + strikes + " during " + pair + ", " + start);
         storm.age(pair.from(), round);
@@ -59,15 +72,34 @@ class MoveStormIT {
         }
 
         cluster.heal();
-        if (ordered.isEmpty()) {
-            // Before the order, which would find keys that are stranded at its target.
+        if (start == Start.PAUSED) {
+            Await.asserted(SystemCluster.START, () -> {
+                steer(cluster, ordered.orElseThrow(), "--resume");
+                assertState(cluster, ordered.orElseThrow(), "running|done");
+            });
+        }
+        ordered.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
+        // Before any further order, which would find keys that are stranded at its target.
+        storm.assertAllThere();
+        JsonNode target = cluster.shard(pair.to());
+        if (!MigrationIT.slots().stream().allMatch(slot -> ClusterByRest.inSlots(target, slot))) {
+            awaitState(cluster, order(cluster, pair), "done");
             storm.assertAllThere();
         }
-        long id = ordered.orElseGet(() -> order(cluster, pair));
-        Await.asserted(SystemCluster.START, () -> assertThat(
-                        cluster.rest().get("/v1/operations/" + id).toString())
-                .contains("\"state\":\"done\""));
-        storm.assertAllThere();
+    }
+
+    /** It is refused when the operation has ended. */
+    private static void steer(SystemCluster cluster, long id, String flag) {
+        cluster.cli("operations", Long.toString(id), flag);
+    }
+
+    private static void awaitState(SystemCluster cluster, long id, String states) {
+        Await.asserted(SystemCluster.START, () -> assertState(cluster, id, states));
+    }
+
+    private static void assertState(SystemCluster cluster, long id, String states) {
+        JsonNode operation = cluster.rest().get("/v1/operations/" + id);
+        assertThat(operation.path("state").asText()).as(operation.toString()).matches(states);
     }
 
     private static List<Strike> strikes(Storm storm, Pair pair, Start start) {
@@ -75,15 +107,15 @@ class MoveStormIT {
                 .map(shard -> new Strike(storm.anyFault(), shard))
                 .toList();
         // A second fault while a half-moved slot cannot be marked is beyond the limits in docs/design/slots.md.
-        boolean unmarked = start != Start.ORDERED
-                && both.stream().anyMatch(strike -> strike.fault == Fault.CRASH_BESIDE_FORGOTTEN);
+        boolean unmarked =
+                start.isHalfDone() && both.stream().anyMatch(strike -> strike.fault == Fault.CRASH_BESIDE_FORGOTTEN);
         return both.subList(0, unmarked ? 1 : storm.any(List.of(1, 1, 2)));
     }
 
     /** Returns the operation, if there is one yet. */
     private static OptionalLong begin(Storm storm, Start start, Pair pair) {
         SystemCluster cluster = storm.cluster();
-        if (start != Start.ORDERED) {
+        if (start.isHalfDone()) {
             // A tool begins only where all nodes agree, and not just for the moment after an introduction.
             storm.outlastBans();
             Await.asserted(
@@ -96,12 +128,15 @@ class MoveStormIT {
             cluster.awaitReplicated(pair.from());
             cluster.awaitReplicated(pair.to());
         }
-        if (start == Start.ORDERED) {
+        if (!start.isHalfDone()) {
             // Slots that move key by key do not promise as much: deleted keys may come back.
             storm.write();
         }
         OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
         storm.passUpTo(600);
+        if (start == Start.PAUSED || start == Start.ABORTED) {
+            steer(cluster, ordered.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");
+        }
         return ordered;
     }
 

@@ -34,6 +34,8 @@ final class Storm implements AutoCloseable {
         FREEZE,
         /** The node alone stands still. */
         HANG,
+        HANG_OF_REPLICA,
+        FREEZE_OF_AGENT,
         /** It closes the connections of all clients and replicas. */
         HANG_UP,
         CRASH_OF_AGENT,
@@ -49,6 +51,8 @@ final class Storm implements AutoCloseable {
         /** All nodes have been told to forget the primary at the other end of the move. */
         CRASH_BESIDE_FORGOTTEN,
         SWITCHOVER,
+        /** Somebody sends {@code CLUSTER FAILOVER} to a replica. */
+        SWITCHOVER_BY_HAND,
         CUT,
         CUT_INWARDS,
         CUT_OUTWARDS,

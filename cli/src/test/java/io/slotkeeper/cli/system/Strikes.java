@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** What each fault of a {@link Storm} does to processes and links, and for how long. */
 final class Strikes {
@@ -38,16 +39,13 @@ final class Strikes {
             case REBOOT_OF_REPLICA -> reboot(any(hosts.replicas()));
             case FREEZE -> freeze(hosts.primary());
             case HANG -> hang(hosts.primary());
+            case HANG_OF_REPLICA -> hang(any(hosts.replicas()));
+            case FREEZE_OF_AGENT -> freeze(cluster.agent(hosts.primary()));
             case HANG_UP -> hangUp(hosts.primary());
             case CRASH_OF_AGENT -> crashAgent(hosts.primary());
             case CRASH_WITH_LEADER -> whileLeaderRestarts(() -> crash(hosts.primary()));
             case CRASH_OF_AGENT_WITH_LEADER -> whileLeaderRestarts(() -> crashAgent(hosts.primary()));
-            case FREEZE_OF_LEADER -> {
-                JavaProcess leader = cluster.coordinator(leader());
-                leader.freeze();
-                pass(any(DOWN_MILLIS));
-                leader.thaw();
-            }
+            case FREEZE_OF_LEADER -> freeze(cluster.coordinator(leader()));
             case RESTART_WITHOUT_LEADER ->
                 withoutLeader(() -> {
                     for (int left = any(List.of(1, 2)); left > 0; left--) {
@@ -63,6 +61,7 @@ final class Strikes {
                 crash(cluster.primary(hosts.shard()));
             }
             case SWITCHOVER -> cluster.cli("switchover", hosts.shard());
+            case SWITCHOVER_BY_HAND -> switchByHand(any(hosts.replicas()));
             case CUT -> cut(network -> network.cut(cluster.host(hosts.primary())));
             case CUT_INWARDS -> cut(network -> network.cutIn(cluster.host(hosts.primary())));
             case CUT_OUTWARDS -> cut(network -> network.cutOut(cluster.host(hosts.primary())));
@@ -168,6 +167,22 @@ final class Strikes {
         pass(any(DOWN_MILLIS));
         cluster.server(node).sigcont();
         cluster.agent(node).thaw();
+    }
+
+    private void freeze(JavaProcess process) {
+        process.freeze();
+        pass(any(DOWN_MILLIS));
+        process.thaw();
+    }
+
+    private void switchByHand(String replica) {
+        try (RedisProbe probe = cluster.probe(replica)) {
+            probe.command("CLUSTER", "FAILOVER");
+        } catch (JedisException refused) {
+            // An earlier fault has ended or promoted it.
+            System.out.println(replica + " does not take over: " + refused.getMessage());
+        }
+        pass(NODE_TIMEOUT_MILLIS);
     }
 
     private void cut(Consumer<TestNetwork> cut) {
