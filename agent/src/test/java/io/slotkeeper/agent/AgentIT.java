@@ -244,7 +244,7 @@ class AgentIT {
                 NodeView after = yielded.report().view().orElseThrow();
                 assertThat(after.slots()).isEqualTo(SlotSet.empty());
                 assertThat(after.keys()).isZero();
-                assertThat(after.fenced()).isFalse();
+                assertThat(after.fenced()).isTrue();
                 harness.done(0, new Order.Yield());
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(0L);
             }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Takes slots and keys from a node that takes itself for a primary. The slots go first: a node without slots accepts no
- * more writes, so no key comes after the flush. A fence would refuse the flush, and is not needed any more by then. A node that
+ * more writes, so no key comes after the flush. A fence stays, since it holds back full copies of what is now nothing. A node that
  * others follow keeps its keys: theirs would go with them, and one of the others may be the primary that the leader means.
  */
 final class YieldHandler implements OrderHandler<Order.Yield> {
@@ -34,13 +34,13 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
     @Override
     public Future<Outcome> handle(Order.Yield order, Permit permit) {
         return node.runAndRead(List.of(NodeRequests.INFO_REPLICATION))
-                .compose(replies -> isFollowed(InfoReply.parse(replies.get(0).text())) ? refused() : giveUp(permit));
+                .compose(replies -> isFollowed(InfoReply.parse(replies.get(0).text())) ? refused() : giveUp());
     }
 
-    private Future<Outcome> giveUp(Permit permit) {
+    private Future<Outcome> giveUp() {
         return step(view -> !view.slots().isEmpty(), this::giveUpSlots)
                 .compose(slots -> slots.result() == Outcome.DONE.result()
-                        ? step(view -> view.keys() > 0, view -> giveUpKeys(permit))
+                        ? step(view -> view.keys() > 0, view -> giveUpKeys())
                         : Future.succeededFuture(slots));
     }
 
@@ -71,9 +71,8 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
                 .map(replies -> left(view -> view.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
     }
 
-    private Future<Outcome> giveUpKeys(Permit permit) {
-        return fence.unfence(new Order.Unfence(), permit)
-                .compose(lifted -> node.runAndRead(List.of(NodeRequests.of("FLUSHALL"))))
+    private Future<Outcome> giveUpKeys() {
+        return fence.bypass(List.of(NodeRequests.of("FLUSHALL")))
                 .map(replies -> left(view -> view.keys() == 0, "holds keys", Outcome.ofReplies(replies)));
     }
 

@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
-/** Ends the node's claim to slots of another shard. Its keys stay, which they would not if it heard of the owner first. */
+/** Ends the node's claim to slots of another node. Its keys stay, which they would not if it heard of the owner first. */
 public final class DisownSlotsHandler implements OrderHandler<SlotOrder.DisownSlots> {
     private final WatchedNode node;
 

@@ -9,6 +9,8 @@ import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.Percentiles;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
+import io.slotkeeper.testkit.check.SlotData;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,11 @@ import org.junit.jupiter.api.Test;
 @OnSharedCluster
 class SwitchoverIT {
     private static final int ROUNDS = 20;
+    /** For 0.4 s: no agent takes that for a hang. */
+    private static final String BUSY_SCRIPT = """
+            local function now() local t = redis.call('TIME') return t[1] * 1e6 + t[2] end
+            local ends = now() + 4e5
+            while now() < ends do end""";
 
     @Test
     void twentySwitchoversUnderFourWritersLoseNothing(SystemCluster cluster) {
@@ -46,6 +53,28 @@ class SwitchoverIT {
                 named ? Promote.bySwitchover(cluster.rest(), shard, heir) : Promote.bySwitchover(cluster.rest(), shard);
         assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
         return answer.path("blockedMillis").asDouble();
+    }
+
+    /** The old primary is busy, so the leader hears of its successor while it still counts as serving. */
+    @Test
+    void aTakeoverByHandIsFollowedAndCostsNoKey(SystemCluster cluster) {
+        String heir = cluster.replicas("s1").get(0);
+        int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
+        try (SlotData data = new SlotData(cluster.addresses()).fill("t", List.of(slot), 20, 1);
+                RedisProbe primary = cluster.probe(cluster.primary("s1"));
+                RedisProbe replica = cluster.probe(heir)) {
+            cluster.awaitReplicated("s1");
+            long since = cluster.historyEnd();
+
+            CompletableFuture<?> busy = CompletableFuture.runAsync(() -> primary.command("EVAL", BUSY_SCRIPT, "0"));
+            replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
+            busy.join();
+
+            cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
+            cluster.awaitHealthy();
+            assertThat(cluster.primary("s1")).isEqualTo(heir);
+            assertThat(data.differences()).isEmpty();
+        }
     }
 
     @Test

@@ -85,6 +85,7 @@ public final class CommandGuard {
         }
         boolean givesUp = command.order() instanceof Order.Yield
                 || command.order() instanceof Order.Follow
+                || command.order() instanceof SlotOrder.DisownSlots
                 || command.order() instanceof SlotOrder.SetSlots;
         return givesUp && promotions.getOrDefault(guard.shard(), -1L) == guard.epoch()
                 ? stale("the node was promoted in epoch " + Rank.text(guard.epoch()) + " of shard " + guard.shard()

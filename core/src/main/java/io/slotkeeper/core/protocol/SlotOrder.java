@@ -28,7 +28,7 @@ public sealed interface SlotOrder extends Order {
     /**
      * {@code CLUSTER DELSLOTS} of those that the node claims: they are nobody's to it until it hears of their owner. Their keys stay.
      *
-     * @param slots of another shard
+     * @param slots of another node
      */
     record DisownSlots(SlotSet slots) implements SlotOrder {}
 

@@ -25,12 +25,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Brings nodes to what the slot map says, one order at a time and node, by the first row of {@link RepairRule} that
  * applies and has not just failed. Works from reports alone, so it needs no memory of what was done, and forming a cluster is
- * the same work as repairing one. Leaves shards with an open election alone. While a cluster is being taken over, only
+ * the same work as repairing one. Leaves shards with an open election alone, and only fences in those
+ * whose nodes have just elected by themselves ({@link NativeFailovers}). While a cluster is being taken over, only
  * settings are repaired, also in a pause; during a maintenance pause else only what {@link #IN_A_PAUSE} names, and what an operation waits for.
  *
  * <p>At most {@link #MOST_AT_ONCE} orders are under way; of the nodes that wait, those that have needed a repair for longest
@@ -63,6 +65,7 @@ public final class Reconciler {
     private final LoopContext context;
     private final Leases leases;
     private final RestartedPrimaries restarted;
+    private final NativeFailovers nativeFailovers = new NativeFailovers();
     private final Set<String> busyAgents = new HashSet<>();
     private final Map<String, Need> needs = new HashMap<>();
     /** By agent, since its node was last in order. */
@@ -108,17 +111,26 @@ public final class Reconciler {
                 && !isTakingOver();
         boolean electing = context.state().election(shard.id()).isPresent()
                 || context.isProposing(ProposalSubject.shard(shard.id()));
-        if (!electing) {
-            ShardView view = context.view(shard);
-            context.noteClaims(view);
-            view.nodes().forEach(node -> {
-                if (node.isUp()) {
-                    repair(view, node, paused);
-                } else {
-                    needs.remove(node.node().agent());
-                }
-            });
+        if (electing) {
+            nativeFailovers.electing(shard);
+            return;
         }
+        ShardView view = context.view(shard);
+        context.noteClaims(view);
+        boolean settling = nativeFailovers.isSettling(view, context.now());
+        view.nodes().forEach(node -> {
+            if (node.isUp()) {
+                repair(view, node, rule -> isWithheld(rule, node.node(), paused, settling));
+            } else {
+                needs.remove(node.node().agent());
+            }
+        });
+    }
+
+    private boolean isWithheld(RepairRule rule, Node node, boolean paused, boolean settling) {
+        return (paused && !IN_A_PAUSE.contains(rule) && !isAskedFor(rule, node))
+                || (isTakingOver() && rule != RepairRule.CONFIGURE)
+                || (settling && rule != RepairRule.FENCE);
     }
 
     /** A pause does not stop an operation that adds or removes nodes; it would wait for ever. */
@@ -150,7 +162,7 @@ public final class Reconciler {
         return context.custody().charge() == Charge.TAKING_OVER;
     }
 
-    private void repair(ShardView view, NodeSight sight, boolean paused) {
+    private void repair(ShardView view, NodeSight sight, Predicate<RepairRule> withheld) {
         Node node = sight.node();
         NodeView reported = sight.view().orElse(null);
         if (reported == null) {
@@ -160,11 +172,7 @@ public final class Reconciler {
         Map<RepairRule, Attempt> before = attempts.getOrDefault(node.agent(), Map.of());
         boolean busy = busyAgents.contains(node.agent());
         Optional<RepairRule> rule = RepairRule.first(
-                repairCase,
-                r -> (busy && !r.isUrgent())
-                        || (paused && !IN_A_PAUSE.contains(r) && !isAskedFor(r, node))
-                        || (isTakingOver() && r != RepairRule.CONFIGURE)
-                        || givesWay(before.get(r)));
+                repairCase, r -> (busy && !r.isUrgent()) || withheld.test(r) || givesWay(before.get(r)));
         if (busy && (rule.isEmpty() || !isUrgencyDue(node))) {
             return;
         }
@@ -180,7 +188,7 @@ public final class Reconciler {
                 (agent, known) -> known != null && known.rule == rule.get()
                         ? known
                         : new Need(rule.get(), context.now().nanos()));
-        if (context.now().millisSince(need.sinceNanos) >= need.rule.patienceMillis() && isItsTurn(need)) {
+        if (context.now().millisSince(need.sinceNanos) >= need.rule.patienceMillis(repairCase) && isItsTurn(need)) {
             RepairRule next = need.rule
                     .prerequisite()
                     .filter(first -> !isDone(before.get(first)))

@@ -20,9 +20,12 @@ import java.util.function.Predicate;
  * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided    set how many
  * ASSIGN_SLOTS  forming, and the planned primary owns nothing             give it its slots
  * RECLAIM       the primary lost slots that nobody owns, for a while      give it its slots
+ * RENOUNCE      as YIELD, but the primary could go on from its offset     give up the slots only
+ *               as its replica, and would delete its keys with it
  * YIELD         it claims slots, or holds keys without slots, although   give up slots and keys
  *               another serves, and gossip will not demote it; or its
- *               shard is lost; not while Valkey imports slots from it
+ *               shard is lost; not while Valkey imports slots from it,
+ *               nor while a claim that it has renounced may still win
  * REUNITE       it may hold what its successor has lost, claims the      meet that one: whoever of them then follows the other,
  *               same slots, and refuses writes                           the data stays
  * BUMP_EPOCH    the config epoch of a primary of the map is not above     take a higher one
@@ -86,6 +89,12 @@ enum RepairRule {
             "it owns them again",
             c -> !c.unowned().isEmpty(),
             Repairs::reclaim),
+    RENOUNCE(
+            "SPLIT_CLAIM",
+            "took itself for a primary",
+            "it gave up its slots",
+            c -> Repairs.clings(c) && !c.reported().slots().isEmpty() && Repairs.mayFeedPrimary(c),
+            c -> new SlotOrder.DisownSlots(c.reported().slots())),
     YIELD(
             "SPLIT_CLAIM",
             "took itself for a primary",
@@ -165,6 +174,8 @@ enum RepairRule {
 
     private static final RepairRule[] TABLE = values();
     private static final long PATIENCE_MILLIS = 2000;
+    /** For a primary that cannot take a higher epoch: no message with the claim is on its way for so long. */
+    private static final long CLAIM_LINGERS_MILLIS = 5000;
 
     private final String code;
     private final String problem;
@@ -206,7 +217,7 @@ enum RepairRule {
 
     /** Whether it applies, and yet has to wait. So do the rows below it: one of them would introduce the node to those that it could win against. */
     boolean isPutOff(RepairCase repairCase) {
-        return this == YIELD && Repairs.isImportedFrom(repairCase);
+        return (this == RENOUNCE || this == YIELD) && Repairs.isImportedFrom(repairCase);
     }
 
     /** The row that is carried out before this one. A node that has fenced itself would serve again as soon as the others follow it. */
@@ -239,7 +250,10 @@ enum RepairRule {
     }
 
     /** What may pass by itself is not repaired before it has lasted for so long. */
-    long patienceMillis() {
+    long patienceMillis(RepairCase repairCase) {
+        if (this == YIELD && Repairs.clings(repairCase) && Repairs.mayFeedPrimary(repairCase)) {
+            return CLAIM_LINGERS_MILLIS;
+        }
         return this == REINTRODUCE || this == FORGET || this == RECLAIM ? PATIENCE_MILLIS : 0;
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.Coverage;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.context.OpenSlots;
+import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -109,6 +110,21 @@ final class Repairs {
                                         || c.sharesEpoch()
                                         || mayNotHear(c)
                                         || claimsForNothing(c, serving))
+                        .isPresent();
+    }
+
+    /**
+     * Whether gossip may yet make the primary of the map a replica of this node, which may have been promoted from its present history. No full
+     * copy is needed then, so none is held back, and the primary would repeat whatever this node has done since.
+     */
+    static boolean mayFeedPrimary(RepairCase c) {
+        Optional<NodeView> before = c.context().sessionOf(c.sight().node()).flatMap(AgentSession::former);
+        return c.reported().keys() > 0
+                && c.servingPrimary()
+                        .filter(serving -> serving.configEpoch() <= c.reported().configEpoch())
+                        .filter(serving -> before.map(NodeView::replicationId)
+                                .map(serving.replicationId()::equals)
+                                .orElse(true))
                         .isPresent();
     }
 

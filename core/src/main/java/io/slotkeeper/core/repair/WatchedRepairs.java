@@ -23,6 +23,7 @@ public final class WatchedRepairs {
 
     private static final Set<RepairRule> TOLD = EnumSet.of(
             RepairRule.FENCE,
+            RepairRule.RENOUNCE,
             RepairRule.YIELD,
             RepairRule.MEET,
             RepairRule.REINTRODUCE,

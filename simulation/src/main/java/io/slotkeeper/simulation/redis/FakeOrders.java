@@ -169,9 +169,18 @@ public final class FakeOrders {
         }
         if (node.role == NodeRole.PRIMARY) {
             node.own(SlotSet.empty());
-            node.empty();
+            deleteKeys(node, redis);
         }
         return Result.DONE;
+    }
+
+    /** {@code FLUSHALL} is one more write of its history: a replica that goes on from its offset repeats it. */
+    private static void deleteKeys(FakeNode node, FakeRedisCluster redis) {
+        if (node.keys > 0) {
+            node.keys = 0;
+            node.data = null;
+            redis.note(node, "FLUSHALL".length());
+        }
     }
 
     private static Result follow(Order.Follow order, FakeNode node, FakeRedisCluster redis) {

@@ -189,13 +189,14 @@ public final class StagedCluster extends FakeCluster {
         agent.node().empty();
     }
 
-    /** A replica takes itself for the primary of its shard's slots, fenced as before a failover; no gossip reaches it. */
+    /** A replica is back as another process that takes itself for the primary of its shard's slots, fenced as before a failover; no gossip reaches it. */
     public void makeClaimant(FakeAgent agent, long keys, long configEpochAbovePrimary) {
         FakeNode primary = redis().nodes().stream()
                 .filter(n -> n.id.equals(agent.node().primary.orElseThrow()))
                 .findFirst()
                 .orElseThrow();
         makeStray(agent);
+        agent.node().runId += "-claims";
         agent.node().own(primary.slots);
         agent.node().configEpoch = primary.configEpoch + configEpochAbovePrimary;
         agent.node().currentEpoch = Math.max(agent.node().currentEpoch, agent.node().configEpoch);

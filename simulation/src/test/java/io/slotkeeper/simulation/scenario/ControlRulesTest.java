@@ -7,6 +7,7 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.NodeRegistered;
@@ -185,7 +186,7 @@ class ControlRulesTest {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.makeClaimant(replica, 3, epochAbove);
-        cluster.run(1500);
+        cluster.run(6500);
 
         assertThat(cluster.sent(Order.Yield.class)).isNotEmpty().allMatch(send -> send.agent()
                 .equals(replica.name()));
@@ -201,7 +202,7 @@ class ControlRulesTest {
     void replicaThatClaimsTheSlotsWithALowerConfigEpochIsLeftToGossip() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         cluster.makeClaimant(cluster.replicasOf("s1").get(0), 3, -1);
-        cluster.run(1500);
+        cluster.run(9000);
 
         assertThat(cluster.sent(Order.Yield.class)).isEmpty();
     }
@@ -211,7 +212,7 @@ class ControlRulesTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.makeHoarder(replica, 7);
-        cluster.run(1500);
+        cluster.run(9000);
 
         assertThat(replica.node().primary())
                 .contains(cluster.primaryOf("s1").node().id());
@@ -222,7 +223,7 @@ class ControlRulesTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.makeHoarder(replica, 1000);
-        cluster.run(5000);
+        cluster.run(9000);
 
         assertThat(replica.node().keys()).isEqualTo(1000);
         assertThat(notes(cluster)).contains("WRONG_PRIMARY");
@@ -235,7 +236,7 @@ class ControlRulesTest {
                         () -> replica.node()
                                 .primary()
                                 .equals(Optional.of(primary.node().id())),
-                        2000))
+                        5000))
                 .isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
     }
@@ -250,6 +251,7 @@ class ControlRulesTest {
         cluster.run(1500);
 
         assertThat(cluster.sent(Order.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotOrder.DisownSlots.class)).isEmpty();
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 

@@ -53,7 +53,7 @@ class NewerClaimScenarioTest {
         FakeNode successor = cluster.primaryOf("s1").node();
         FakeAgent former = cluster.replicasOf("s1").get(0);
         cluster.redis().commands().forget(successor, former.node().id());
-        cluster.makeClaimant(former, 100, 20);
+        cluster.makeClaimant(former, 0, 20);
         long claim = former.node().configEpoch;
         cluster.bus().report(former);
         cluster.redis().gossipEvery(500_000);

@@ -1,0 +1,86 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Somebody promotes a replica by {@code CLUSTER FAILOVER}, and the leader hears of it before the old primary does. */
+class NativeFailoverScenarioTest {
+    private static final long KEYS = 100;
+    /** So long a primary has its writes wait for a replica that takes over. */
+    private static final long PAUSE_NANOS = 10_000_000_000L;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 30, 200, 1500})
+    void theMapFollowsAndNothingIsRepaired(long unheardMillis) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        FakeAgent winner = cluster.replicasOf("s1").get(0);
+
+        promoteUnheard(cluster, winner, unheardMillis, () -> {});
+
+        assertWhole(cluster);
+        assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
+        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotOrder.DisownSlots.class)).isEmpty();
+    }
+
+    /** Then it is undone. The old primary may give way all the same, and go on from its offset with whatever the winner has done since. */
+    @ParameterizedTest
+    @CsvSource({"1, 2100", "1, 4000", "3, 2050", "3, 2300", "3, 4000", "3, 9000"})
+    void noKeyIsLostIfItTakesLonger(int shards, long unheardMillis) {
+        StagedCluster cluster = StagedCluster.formed(shards, 1);
+
+        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, () -> {});
+
+        assertWhole(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {30, 200, 1500})
+    void norUnderALeaderThatHasNotSeenItBegin(long unheardMillis) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+
+        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, cluster::changeLeader);
+
+        assertWhole(cluster);
+    }
+
+    private static void promoteUnheard(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
+        cluster.run(5000);
+        FakeAgent former = cluster.primaryOf("s1");
+        cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
+                .cutBothWays(former.name(), other.name()));
+        // Either would end the race.
+        winner.next(OrderType.FOLLOW, Reaction.LOST);
+        IntStream.range(0, 10).forEach(attempt -> former.next(OrderType.BUMP_EPOCH, Reaction.LOST));
+        former.node().pausedUntilNanos = cluster.time().nanos() + PAUSE_NANOS;
+        cluster.failOverNatively(winner);
+        cluster.bus().report(winner);
+        meanwhile.run();
+        cluster.run(millis);
+        // The others tell it first.
+        cluster.healNetwork();
+        cluster.network().cutBothWays(former.name(), winner.name());
+        cluster.redis().gossipSoon();
+        cluster.run(20);
+        cluster.healNetwork();
+        cluster.redis().gossipSoon();
+        cluster.run(15_000);
+    }
+
+    private static void assertWhole(StagedCluster cluster) {
+        assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(KEYS);
+        assertThat(cluster.replicasOf("s1")).allMatch(replica -> replica.node().keys() == KEYS);
+        assertThat(cluster.acceptsWrites(cluster.primaryOf("s1"))).isTrue();
+        assertThat(cluster.isWell()).isTrue();
+    }
+}
