@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
@@ -108,7 +109,8 @@ public final class AtomicSlotsHandler {
             }
             return node.ask(SlotCommands.count(order.slots())).compose(counts -> {
                 long keys = counts.stream().mapToLong(NodeReply::number).sum();
-                return node.run(COMMAND)
+                return new ServingNode(node)
+                        .run(COMMAND)
                         .compose(known -> takesSlots(known)
                                 ? Future.succeededFuture(byTarget(keys))
                                 : give(order, permit, keys, before));
@@ -228,7 +230,8 @@ public final class AtomicSlotsHandler {
 
     /** A target that takes slots by itself begins again and again, also when its agent is gone: then it is told from here. */
     private Future<Boolean> refusedAtTarget(SlotOrder.SettleSlots order) {
-        return node.run(COMMAND)
+        return new ServingNode(node)
+                .run(COMMAND)
                 .compose(known -> takesSlots(known) ? imports.endAtTarget(order) : Future.succeededFuture(false));
     }
 

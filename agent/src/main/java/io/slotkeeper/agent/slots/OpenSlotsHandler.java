@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
@@ -49,7 +50,8 @@ public final class OpenSlotsHandler {
     private record Mark(int slot, Direction direction, NodeId peer) {}
 
     public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
-        return node.ask(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+        return new ServingNode(node)
+                .ask(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
                 .compose(about -> count(order.slots(), AtomicSlotsHandler.takesSlots(about.get(0)))
                         .map(counts -> counted(counts, about)));
     }
