@@ -7,6 +7,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import io.slotkeeper.testkit.net.TestNetwork;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,16 @@ final class Storm implements AutoCloseable {
         SWITCHOVER,
         /** Somebody sends {@code CLUSTER FAILOVER} to a replica. */
         SWITCHOVER_BY_HAND,
+        /** The same with {@code TAKEOVER}. */
+        TAKEOVER_BY_HAND,
+        /** A replica is told to follow the primary at the other end. */
+        REPLICATE_BY_HAND,
+        RESET_OF_REPLICA_BY_HAND,
+        /** {@code CLIENT PAUSE} of all commands. */
+        PAUSE_BY_HAND,
+        /** The primary saves, and ends in good order. */
+        SHUTDOWN_BY_HAND,
+        LONG_SCRIPT,
         CUT,
         CUT_INWARDS,
         CUT_OUTWARDS,
@@ -184,6 +195,10 @@ final class Storm implements AutoCloseable {
         if (fault.restartsFromFile()) {
             // If it hits a target right after a switch: a limit in docs/design/slots.md.
             writes.letDeletedKeysComeBack();
+        }
+        if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
+            // For as long as the target has them wait: a limit in docs/design/slots.md.
+            data.letKeysLiveLonger(Duration.ofMinutes(1));
         }
         strikes.strike(fault, hosts, other);
     }

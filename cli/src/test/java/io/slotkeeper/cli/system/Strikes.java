@@ -12,22 +12,24 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** What each fault of a {@link Storm} does to processes and links, and for how long. */
 final class Strikes {
     private static final int HANG_UPS = 10;
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
+    private static final List<String> STALL_MILLIS = List.of("300", "1500", "7000");
 
     /** After so long Valkey introduces itself to those that have forgotten it. */
     private static final int NODE_TIMEOUT_MILLIS = 2000;
 
     private final SystemCluster cluster;
+    private final Meddler meddler;
     private final Random random;
     private OptionalLong forgottenNanos = OptionalLong.empty();
 
     Strikes(SystemCluster cluster, Random random) {
         this.cluster = cluster;
+        this.meddler = new Meddler(cluster);
         this.random = random;
     }
 
@@ -61,7 +63,14 @@ final class Strikes {
                 crash(cluster.primary(hosts.shard()));
             }
             case SWITCHOVER -> cluster.cli("switchover", hosts.shard());
-            case SWITCHOVER_BY_HAND -> switchByHand(any(hosts.replicas()));
+            case SWITCHOVER_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "FAILOVER");
+            case TAKEOVER_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "TAKEOVER");
+            case REPLICATE_BY_HAND ->
+                meddler.send(any(hosts.replicas()), "CLUSTER", "REPLICATE", cluster.nodeId(other.primary()));
+            case RESET_OF_REPLICA_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "RESET");
+            case PAUSE_BY_HAND -> meddler.send(hosts.primary(), "CLIENT", "PAUSE", any(STALL_MILLIS));
+            case SHUTDOWN_BY_HAND -> meddler.send(hosts.primary(), "SHUTDOWN", "SAVE");
+            case LONG_SCRIPT -> meddler.send(hosts.primary(), "EVAL", Meddler.BUSY_SCRIPT, "0", any(STALL_MILLIS));
             case CUT -> cut(network -> network.cut(cluster.host(hosts.primary())));
             case CUT_INWARDS -> cut(network -> network.cutIn(cluster.host(hosts.primary())));
             case CUT_OUTWARDS -> cut(network -> network.cutOut(cluster.host(hosts.primary())));
@@ -173,16 +182,6 @@ final class Strikes {
         process.freeze();
         pass(any(DOWN_MILLIS));
         process.thaw();
-    }
-
-    private void switchByHand(String replica) {
-        try (RedisProbe probe = cluster.probe(replica)) {
-            probe.command("CLUSTER", "FAILOVER");
-        } catch (JedisException refused) {
-            // An earlier fault has ended or promoted it.
-            System.out.println(replica + " does not take over: " + refused.getMessage());
-        }
-        pass(NODE_TIMEOUT_MILLIS);
     }
 
     private void cut(Consumer<TestNetwork> cut) {

@@ -19,11 +19,8 @@ import org.junit.jupiter.api.Test;
 @OnSharedCluster
 class SwitchoverIT {
     private static final int ROUNDS = 20;
-    /** For 0.4 s: no agent takes that for a hang. */
-    private static final String BUSY_SCRIPT = """
-            local function now() local t = redis.call('TIME') return t[1] * 1e6 + t[2] end
-            local ends = now() + 4e5
-            while now() < ends do end""";
+    /** No agent takes that for a hang. */
+    private static final String BUSY_MILLIS = "400";
 
     @Test
     void twentySwitchoversUnderFourWritersLoseNothing(SystemCluster cluster) {
@@ -66,7 +63,8 @@ class SwitchoverIT {
             cluster.awaitReplicated("s1");
             long since = cluster.historyEnd();
 
-            CompletableFuture<?> busy = CompletableFuture.runAsync(() -> primary.command("EVAL", BUSY_SCRIPT, "0"));
+            CompletableFuture<?> busy =
+                    CompletableFuture.runAsync(() -> primary.command("EVAL", Meddler.BUSY_SCRIPT, "0", BUSY_MILLIS));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
             busy.join();
 

@@ -2,6 +2,7 @@ package io.slotkeeper.testkit.check;
 
 import io.slotkeeper.testkit.HashTags;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ public final class SlotData implements AutoCloseable {
 
     private UnifiedJedis cluster;
     private final Map<String, Held> written = new LinkedHashMap<>();
+    private long expiryToleranceMillis = EXPIRY_TOLERANCE_MILLIS;
 
     /**
      * What a key holds.
@@ -51,11 +53,11 @@ public final class SlotData implements AutoCloseable {
      * @param expiryMillis when its time runs out, milliseconds since 1970; -1 for never
      */
     public record Held(String type, String value, long expiryMillis) {
-        boolean sameAs(Held other) {
+        boolean sameAs(Held other, long toleranceMillis) {
             boolean bothForEver = expiryMillis < 0 && other.expiryMillis < 0;
             boolean close = expiryMillis >= 0
                     && other.expiryMillis >= 0
-                    && Math.abs(expiryMillis - other.expiryMillis) < EXPIRY_TOLERANCE_MILLIS;
+                    && Math.abs(expiryMillis - other.expiryMillis) < toleranceMillis;
             return type.equals(other.type) && value.equals(other.value) && (bothForEver || close);
         }
 
@@ -84,6 +86,11 @@ public final class SlotData implements AutoCloseable {
         UnifiedJedis fresh = RedisClusterClient.create(Set.copyOf(nodes));
         cluster.close();
         cluster = fresh;
+    }
+
+    /** From now on times to live may differ by so much. */
+    public void letKeysLiveLonger(Duration tolerance) {
+        expiryToleranceMillis = tolerance.toMillis();
     }
 
     /** Writes keys of all types, of which every third expires in a day. */
@@ -161,7 +168,7 @@ public final class SlotData implements AutoCloseable {
         Map<String, Held> found = read(from, List.copyOf(written.keySet()));
         written.forEach((key, before) -> {
             Held after = found.get(key);
-            if (!before.sameAs(after)) {
+            if (!before.sameAs(after, expiryToleranceMillis)) {
                 differences.add(key + ": was " + before + ", is " + after);
             }
         });
