@@ -74,7 +74,7 @@ public final class Failovers {
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return;
         }
-        Optional<NodeSight> successor = successor(view);
+        Optional<NodeSight> successor = UnelectedPrimary.of(context, view);
         if (successor.isPresent()) {
             if (isSaidAgain(view.primary(), successor.get())) {
                 follow(view, successor.get());
@@ -110,28 +110,14 @@ public final class Failovers {
     }
 
     /**
-     * The replica that has become primary without an election: somebody ran CLUSTER FAILOVER by hand, or an election was
-     * given up although its promotion had happened. Both nodes must say so.
-     */
-    private static Optional<NodeSight> successor(ShardView view) {
-        if (!view.primary().isUpAs(NodeRole.REPLICA)) {
-            return Optional.empty();
-        }
-        return view.primary()
-                .view()
-                .flatMap(NodeView::primary)
-                .flatMap(view::replica)
-                .filter(replica -> replica.isUp()
-                        && replica.view()
-                                .filter(v -> v.isPrimaryOf(view.shard().slots()))
-                                .isPresent());
-    }
-
-    /**
      * Whoever was promoted by hand has the data. A former primary that came back while its successor had no newer claim has won by gossip alone,
      * and would have all of them copy what it started with; or, if it has run all the time, what it held when it was fenced.
      */
     private void follow(ShardView view, NodeSight successor) {
+        if (UnelectedPrimary.isLeftWithoutSlots(view)) {
+            adopt(view, successor);
+            return;
+        }
         Coverage coverage = successor.view().filter(NodeView::isUnproven).isPresent()
                 ? Coverage.of(successor, view.primary())
                 : Coverage.ofWinner(successor, view.primary());
@@ -200,7 +186,8 @@ public final class Failovers {
     private void adopt(ShardView view, NodeSight successor) {
         String text =
                 successor.name() + " is the primary of shard " + view.shard().id()
-                        + " without having been elected, and " + view.primary().name() + " follows it."
+                        + " without having been elected, and " + view.primary().name()
+                        + (UnelectedPrimary.isLeftWithoutSlots(view) ? " has lost its slots." : " follows it.")
                         + (successor.view().filter(NodeView::isUnproven).isPresent()
                                 ? " It has started from its disk: writes that only the other one holds may be lost."
                                 : "");

@@ -164,6 +164,8 @@ final class CutoverRun extends WindowRun {
         boolean able = sourceServes && !switchFailed;
         if (sourceServes && (port.isChanging(to.id()) || !port.servesAsPrimary(to.primary()))) {
             giveAlone(from, to, window().move().slots());
+        } else if (able && !givenAlone && holdsOnlyCopies(from)) {
+            giveNow(from, to, window().move().slots());
         } else if (!able && !targetTold) {
             if (outranks(to, from)) {
                 takeAlone(from, to, sourceServes);
@@ -213,8 +215,18 @@ final class CutoverRun extends WindowRun {
     private void giveAlone(Shard from, Shard to, SlotSet slots) {
         if (givenAlone || port.now().nanos() - sinceNanos < ALONE_MILLIS * 1_000_000) {
             awaitAnswer(to);
-            return;
+        } else {
+            giveNow(from, to, slots);
         }
+    }
+
+    /** The target has lost keys, and the source would delete its own if it heard of the new owner while it claims the slots. */
+    private boolean holdsOnlyCopies(Shard from) {
+        return copied.isLost()
+                && port.owned(from.primary()).intersects(window().move().slots());
+    }
+
+    private void giveNow(Shard from, Shard to, SlotSet slots) {
         Order order = new SlotOrder.SwitchSlots(slots, Endpoint.of(to.primary()), true);
         order(from.primary(), from.id(), order, ORDER_MILLIS, result -> givenAlone = result.done());
     }

@@ -2,9 +2,11 @@ package io.slotkeeper.core.migrate;
 
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.MoveWindow;
@@ -105,6 +107,24 @@ class SwitchedWindowTest {
         replaceTheLeader();
         go(600);
 
+        assertWhole(given);
+    }
+
+    /** As after a takeover by hand in the moment of the switch. Valkey deletes its keys when it hears that slots which it claims are another's. */
+    @Test
+    void aSourceThatHasWonSlotsBackGivesThemUpBeforeTheTargetClaimsThem() {
+        SlotSet given = goUntilTaken();
+        NodeId source = port.state.map().shard("s1").orElseThrow().primary().id();
+        giveUp(given.first());
+        port.node(source).owners.put(given.first(), source);
+        replaceTheLeader();
+        port.trace.clear();
+        go(600);
+
+        assertThat(port.trace)
+                .filteredOn(line -> line.contains("SwitchSlots[slots=" + given + ","))
+                .first(STRING)
+                .contains("alone=true");
         assertWhole(given);
     }
 

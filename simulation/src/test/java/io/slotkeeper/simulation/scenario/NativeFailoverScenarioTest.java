@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +54,20 @@ class NativeFailoverScenarioTest {
         promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, cluster::changeLeader);
 
         assertWhole(cluster);
+    }
+
+    /** Then the old primary does not become its replica. */
+    @Test
+    void theMapFollowsAWinnerThatKnowsOfOtherSlots() {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        FakeAgent winner = cluster.replicasOf("s1").get(0);
+        FakeAgent former = cluster.primaryOf("s1");
+
+        promoteUnheard(cluster, winner, 1, () -> former.node()
+                .own(former.node().slots().minus(SlotSet.parse("7"))));
+
+        assertWhole(cluster);
+        assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
     }
 
     private static void promoteUnheard(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
