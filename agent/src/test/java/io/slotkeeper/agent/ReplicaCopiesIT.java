@@ -81,10 +81,13 @@ class ReplicaCopiesIT {
                     .hasMessageStartingWith("BUSY"));
 
             CommandReply refused = harness.order(0, purge);
+            CommandReply report = harness.order(0, new Order.Report());
 
             node.command("SCRIPT", "KILL");
             assertThat(script).failsWithin(PATIENCE);
             assertThat(refused.text()).startsWith("the node does not serve: BUSY");
+            assertThat(report.figures()).containsKey(Order.Report.OUTDATED);
+            assertThat(harness.done(0, new Order.Report()).figures()).isEmpty();
         }
     }
 

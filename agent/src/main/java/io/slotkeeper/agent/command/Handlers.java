@@ -177,7 +177,9 @@ final class Handlers {
     }
 
     private static Future<Outcome> report(NodeWatch node) {
-        return node.refresh().map(read -> Outcome.DONE.read());
+        return node.refresh()
+                .map(read ->
+                        Outcome.DONE.read().with(node.isViewFresh() ? Map.of() : Map.of(Order.Report.OUTDATED, 1L)));
     }
 
     private static Future<Outcome> dismiss(Order.Dismiss order, Consumer<Dismissal> dismissed) {

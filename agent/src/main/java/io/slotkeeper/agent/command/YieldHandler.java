@@ -33,8 +33,12 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
 
     @Override
     public Future<Outcome> handle(Order.Yield order, Permit permit) {
-        return node.runAndRead(List.of(NodeRequests.INFO_REPLICATION))
-                .compose(replies -> isFollowed(InfoReply.parse(replies.get(0).text())) ? refused() : giveUp());
+        return node.runAndRead(List.of(NodeRequests.INFO_REPLICATION)).compose(replies -> {
+            if (replies.get(0).isError()) {
+                return Future.succeededFuture(Outcome.ofReplies(replies).read());
+            }
+            return isFollowed(InfoReply.parse(replies.get(0).text())) ? refused() : giveUp();
+        });
     }
 
     private Future<Outcome> giveUp() {

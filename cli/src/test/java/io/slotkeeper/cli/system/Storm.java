@@ -54,7 +54,7 @@ final class Storm implements AutoCloseable {
         SWITCHOVER,
         /** Somebody sends {@code CLUSTER FAILOVER} to a replica. */
         SWITCHOVER_BY_HAND,
-        /** The same with {@code TAKEOVER}. */
+        /** The same with {@code TAKEOVER}; beyond the limits in docs/design/slots.md if it meets a switch. */
         TAKEOVER_BY_HAND,
         /** A replica is told to follow the primary at the other end. */
         REPLICATE_BY_HAND,
@@ -93,7 +93,7 @@ final class Storm implements AutoCloseable {
 
     private final Random random = new Random();
     private final List<Fault> faults = Stream.of(Fault.values())
-            .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, ".*")))
+            .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
             .toList();
     private final SystemCluster cluster;
     private final Strikes strikes;

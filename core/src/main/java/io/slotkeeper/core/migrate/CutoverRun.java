@@ -260,7 +260,7 @@ final class CutoverRun extends WindowRun {
         boolean answered = asked;
         asked = false;
         if (!answered) {
-            order(to.primary(), to.id(), new Order.Report(), ORDER_MILLIS, result -> asked = result.done());
+            look(to, () -> asked = true);
         }
         return answered;
     }

@@ -144,7 +144,7 @@ final class MigrateRun extends WindowRun {
             return;
         }
         switch (step) {
-            case LOOKING -> look(from);
+            case LOOKING -> lookAtSource(from);
             case COUNTING -> count(from, to);
             case MARKING_TARGET -> {
                 if (!isGivingAway(to)) {
@@ -173,13 +173,9 @@ final class MigrateRun extends WindowRun {
     }
 
     /** What the source's last heartbeat said of its open slots may be older than what another leader ordered. */
-    private void look(Shard from) {
+    private void lookAtSource(Shard from) {
         if (serves(from)) {
-            order(from.primary(), from.id(), new Order.Report(), ORDER_MILLIS, result -> {
-                if (result.done()) {
-                    step = COUNTING;
-                }
-            });
+            look(from, () -> step = COUNTING);
         }
     }
 

@@ -356,6 +356,17 @@ abstract class WindowRun {
         });
     }
 
+    /** Has a shard's primary say what it owns and marks; one that is too busy for that is asked again. */
+    final void look(Shard shard, Runnable then) {
+        order(shard.primary(), shard.id(), new Order.Report(), ORDER_MILLIS, result -> {
+            if (result.figures().containsKey(Order.Report.OUTDATED)) {
+                awaitAnswer(shard);
+            } else if (result.done()) {
+                then.run();
+            }
+        });
+    }
+
     /** Whether the shard's primary serves; if not it is waited for. */
     final boolean serves(Shard shard) {
         boolean serves = port.servesAsPrimary(shard.primary());

@@ -243,7 +243,10 @@ public sealed interface Order
     }
 
     /** Probe the node and reply with a fresh report. Also keeps the path warm that a promotion takes. */
-    record Report() implements Order {}
+    record Report() implements Order {
+        /** The figure of a reply whose view is from before the order, since the node runs a long script or reads its data. */
+        public static final String OUTDATED = "outdated";
+    }
 
     /**
      * The agent is not wanted: it logs the sentence as an error and stops.

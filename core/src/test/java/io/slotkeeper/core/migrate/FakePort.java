@@ -23,6 +23,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     /** What every agent tells. */
     Optional<DataReport> data = Optional.empty();
+    /** Nodes that run a long script, with the slots that they said they owned before. */
+    final Map<NodeId, SlotSet> busy = new HashMap<>();
     /** Of the records that all coordinators read. */
     int level = RecordType.NEWEST_LEVEL;
 
@@ -121,7 +124,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public SlotSet owned(Node node) {
-        return nodes.get(node.id()).owners.of(node.id());
+        return busy.getOrDefault(node.id(), nodes.get(node.id()).owners.of(node.id()));
     }
 
     @Override
@@ -225,7 +228,9 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         pending.add(new Pending(
                 node.agent() + " " + order,
                 () -> {
-                    Result result = carryOut(node.id(), order);
+                    Result result = order instanceof Order.Report && busy.containsKey(node.id())
+                            ? new Result(true, "", Map.of(Order.Report.OUTDATED, 1L))
+                            : carryOut(node.id(), order);
                     return () -> then.accept(result);
                 },
                 () -> then.accept(new Result(false, "the agent did not answer in time", Map.of()))));

@@ -110,6 +110,22 @@ class SwitchedWindowTest {
         assertWhole(given);
     }
 
+    /** It would be sent what its clients have deleted. */
+    @Test
+    void aTargetThatIsTooBusyToTellOfItsSlotsHasNotLostThem() {
+        SlotSet given = goUntilTaken();
+        port.busy.put(target().id(), port.owned(target()).minus(given));
+        go(200);
+        assertThat(operation().state()).isEqualTo(OperationState.RUNNING);
+
+        port.busy.clear();
+        go(600);
+
+        assertWhole(given);
+        assertThat(port.warnings).isEmpty();
+        assertThat(port.trace).noneMatch(line -> line.contains("RestoreKeys"));
+    }
+
     /** As after a takeover by hand in the moment of the switch. Valkey deletes its keys when it hears that slots which it claims are another's. */
     @Test
     void aSourceThatHasWonSlotsBackGivesThemUpBeforeTheTargetClaimsThem() {
