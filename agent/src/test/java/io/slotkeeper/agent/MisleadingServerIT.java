@@ -11,6 +11,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -86,6 +87,35 @@ class MisleadingServerIT {
                         .pollInterval(Duration.ofMillis(1))
                         .until(() -> harness.last(0).process() == ProcessState.GONE);
                 return takesConnections(server);
+            }
+        }
+    }
+
+    /** The agent gives its connection up after 1.5 s here, and every further one sooner. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
+    void aServerThatSpinsIsHungThoughItOutlastsConnections() throws IOException {
+        try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
+            AgentTiming usual = AgentTiming.defaults();
+            harness.startAgent(harness.options(0)
+                    .withTiming(new AgentTiming(
+                            usual.heartbeat(),
+                            usual.reconnect(),
+                            usual.retry(),
+                            usual.connectTimeout(),
+                            Duration.ofMillis(100),
+                            Duration.ofSeconds(2),
+                            Duration.ofMillis(500))));
+            harness.await(0, report -> report.guarding().canKill());
+            RedisServer server = harness.redis.server(0);
+            command(server, "CONFIG", "SET", "lua-time-limit", "600000");
+
+            try (Socket client = new Socket(server.address().getHost(), server.port())) {
+                client.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                harness.await(0, report -> report.process() == ProcessState.HUNG && report.silentMicros() > 2_000_000);
+            } finally {
+                server.kill9();
             }
         }
     }

@@ -253,6 +253,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public void connected() {
         listener.connected();
         end.connected();
+        silence.ended();
         obstacle = Optional.empty();
         process = ProcessState.UNKNOWN;
         answered = false;
@@ -284,6 +285,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public void failed(ConnectFailure failure, Throwable cause) {
         process = failure == ConnectFailure.REFUSED ? ProcessState.GONE : ProcessState.UNKNOWN;
+        if (failure != ConnectFailure.NO_ANSWER && failure != ConnectFailure.OTHER) {
+            silence.ended();
+        }
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
         }
@@ -368,7 +372,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private long silentNanos(long now) {
-        long since = openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst();
+        long since = silence.since(openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst());
         return since == 0 ? 0 : silence.nanos(since, now);
     }
 
@@ -386,6 +390,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     private void replaceIfDead(long now) {
         if (silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
+            silence.abandoned(openProbes.getFirst());
             connection.replace();
         }
     }

@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.node;
 
+import java.util.OptionalLong;
+
 /**
  * For how long an answer has been missing, not counting what happened before this agent last stood still: it could not have
  * read an answer then. An agent stands still when its process or its host is stopped, and on an event loop that is blocked.
@@ -9,6 +11,8 @@ final class Silence {
     private final long standstillNanos;
     private long lastNanos;
     private long awakeSinceNanos;
+    /** When the question was asked that was open on a connection which has been given up. */
+    private OptionalLong abandonedNanos = OptionalLong.empty();
 
     /**
      * @param standstillNanos a time without a call that is no coincidence any more; longer than the time between two probes
@@ -26,6 +30,21 @@ final class Silence {
             awakeSinceNanos = now;
         }
         lastNanos = now;
+    }
+
+    /** The connection is given up with a question open. The silence goes on: a node that spins would be busy anew on each. */
+    void abandoned(long askedNanos) {
+        abandonedNanos = OptionalLong.of(askedNanos);
+    }
+
+    /** The node has answered another connection, or is gone. */
+    void ended() {
+        abandonedNanos = OptionalLong.empty();
+    }
+
+    /** When the oldest question was asked that is still open on a former connection; else the given time. */
+    long since(long askedNanos) {
+        return abandonedNanos.orElse(askedNanos);
     }
 
     /** Nanoseconds of silence since a question, at least 0. */
