@@ -3,7 +3,6 @@ package io.slotkeeper.core.context;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -245,7 +244,7 @@ public final class LoopContext extends ClusterModel {
         }
         if (order instanceof Order.Forget forget) {
             return notingBans(
-                    node, () -> onceMembers().filter(id -> !forget.members().contains(id)), then);
+                    node, () -> acquaintances().filter(id -> !forget.members().contains(id)), then);
         }
         return order instanceof Order.BumpEpoch ? untilAnswered(node, then) : then;
     }
@@ -266,9 +265,16 @@ public final class LoopContext extends ClusterModel {
         };
     }
 
-    private Stream<NodeId> onceMembers() {
+    /** Members, former ones, and spares that have met somebody. */
+    private Stream<NodeId> acquaintances() {
         return Stream.concat(
-                state().map().shards().stream().flatMap(Shard::nodes).map(Node::id),
+                state().nodes().values().stream()
+                        .filter(node -> state().map().shardOf(node.id()).isPresent()
+                                || sight(node)
+                                        .view()
+                                        .filter(view -> view.knownNodes() > 1)
+                                        .isPresent())
+                        .map(Node::id),
                 state().maintenance().membership().outside());
     }
 

@@ -6,28 +6,26 @@ import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.LastCopies;
-import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Plans the operations that are about nodes, and finds the nodes that others need. Refuses with {@link RefusedException}. */
+/** Plans the operations that are about nodes. Refuses with {@link RefusedException}. */
 final class NodePlanner {
     private final ClusterModel context;
     private final NodeNames names;
+    private final SpareNodes spares;
 
     NodePlanner(ClusterModel context) {
         this.context = context;
         this.names = new NodeNames(context);
+        this.spares = SpareNodes.forReplicas(context);
     }
 
     OperationPlan plan(OperationRequest.Start start) {
@@ -41,7 +39,7 @@ final class NodePlanner {
     }
 
     private OperationPlan addReplica(OperationRequest.Start start) {
-        List<Node> given = start.nodes().isEmpty() ? spares() : namedSpares(start.nodes());
+        List<Node> given = start.nodes().isEmpty() ? spares.waiting() : spares.named(start.nodes());
         Shard shard = start.shard().isEmpty()
                 ? ReplicaPlacement.neediest(context.state().map(), given)
                         .orElseThrow(() -> new RefusedException(
@@ -68,11 +66,11 @@ final class NodePlanner {
         return shard;
     }
 
-    private Node best(Shard shard, List<Node> spares) {
-        return ReplicaPlacement.best(shard, spares)
+    private Node best(Shard shard, List<Node> waiting) {
+        return ReplicaPlacement.best(shard, waiting)
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.NOT_ENOUGH_NODES,
-                        ReplicaPlacement.best(shard, removed())
+                        ReplicaPlacement.best(shard, spares.removed())
                                 .map(node ->
                                         "all nodes that are in no shard, are empty and answer were removed before; those"
                                                 + " are used only when they are named: --nodes " + node.agent())
@@ -147,77 +145,6 @@ final class NodePlanner {
                 .distinct()
                 .toList();
         return shards.size() == 1 ? shards.get(0) : "";
-    }
-
-    /** Nodes that wait to be used. One that was taken out by request waits until it is named. */
-    List<Node> spares() {
-        return unused(false);
-    }
-
-    /** Nodes that were taken out by request, and could be used if somebody named them. */
-    List<Node> removed() {
-        return unused(true);
-    }
-
-    private List<Node> unused(boolean retired) {
-        return context.state().nodes().values().stream()
-                .filter(node -> isRetired(node) == retired)
-                .filter(this::isSpare)
-                .toList();
-    }
-
-    private boolean isRetired(Node node) {
-        return context.state().maintenance().membership().retired().contains(node.id());
-    }
-
-    private boolean isSpare(Node node) {
-        return isFree(node) && Formation.isFresh(context.sight(node));
-    }
-
-    private boolean isFree(Node node) {
-        return shardOf(node).isEmpty() && !isPromised(node);
-    }
-
-    /** Those that a request could use if they, or their agents, were not silent: of the named ones, or of all where none is named. */
-    List<Node> silentSpares(List<String> named) {
-        Stream<Node> wanted = named.isEmpty()
-                ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
-                : named.stream().flatMap(name -> names.present(name).stream());
-        return wanted.filter(this::isFree)
-                .filter(node -> isSilentSpare(context.sight(node)))
-                .toList();
-    }
-
-    private static boolean isSilentSpare(NodeSight sight) {
-        return Formation.wasFresh(sight) && (!sight.agentAlive() || sight.isIn(ProcessState.SILENT, ProcessState.BUSY));
-    }
-
-    /** An operation that waits will use it. */
-    private boolean isPromised(Node node) {
-        return context.state().operations().all().stream()
-                .filter(Operation::isLive)
-                .map(Operation::plan)
-                .flatMap(plan -> Stream.concat(
-                        plan.nodes().stream(), plan.added().stream().flatMap(Shard::nodes)))
-                .anyMatch(other -> other.id().equals(node.id()));
-    }
-
-    /** Nodes by agent name or node id, each of which is in no shard, empty, and answers. */
-    List<Node> namedSpares(List<String> agents) {
-        List<Node> nodes = agents.stream()
-                .map(name -> names.present(name).orElseThrow(() -> names.unknown(name)))
-                .distinct()
-                .toList();
-        for (Node node : nodes) {
-            if (!isSpare(node)) {
-                throw new RefusedException(
-                        RefusalCode.NODE_IN_USE,
-                        "node '" + node.agent()
-                                + "' is in a shard or will be, is not empty, knows other nodes or does not answer;"
-                                + " name a node that is none of it");
-            }
-        }
-        return nodes;
     }
 
     /** One that is to leave. */

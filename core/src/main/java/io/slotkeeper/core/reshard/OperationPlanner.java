@@ -25,10 +25,12 @@ import java.util.stream.Stream;
 final class OperationPlanner {
     private final ClusterModel context;
     private final NodePlanner nodes;
+    private final SpareNodes spareNodes;
 
     OperationPlanner(ClusterModel context) {
         this.context = context;
         this.nodes = new NodePlanner(context);
+        this.spareNodes = SpareNodes.forShards(context);
     }
 
     OperationPlan plan(OperationRequest.Start start) {
@@ -116,7 +118,7 @@ final class OperationPlanner {
     }
 
     private List<Node> given(List<String> names, int replicas) {
-        List<Node> given = nodes.namedSpares(names);
+        List<Node> given = spareNodes.named(names);
         if (given.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
@@ -126,7 +128,7 @@ final class OperationPlanner {
     }
 
     private List<Node> chosen(int replicas) {
-        List<Node> spares = nodes.spares();
+        List<Node> spares = spareNodes.waiting();
         if (spares.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
@@ -150,7 +152,7 @@ final class OperationPlanner {
 
     /** Nodes that were taken out by request may be all that is missing. */
     private String remedy(int replicas, List<Node> spares) {
-        List<Node> removed = nodes.removed();
+        List<Node> removed = spareNodes.removed();
         List<Node> all = Stream.concat(spares.stream(), removed.stream()).toList();
         String others = removed.isEmpty() ? "" : ", and " + counted(removed) + " that were removed before";
         return all.size() < 1 + replicas

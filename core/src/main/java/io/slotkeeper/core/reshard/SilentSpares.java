@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
  * agent that misses a second of reports is no reason to send somebody for more nodes.
  */
 final class SilentSpares {
-    private final NodePlanner nodes;
+    private final SpareNodes nodes;
 
     SilentSpares(ClusterModel context) {
-        this.nodes = new NodePlanner(context);
+        this.nodes = SpareNodes.forShards(context);
     }
 
     /** Whether the request might be met once they are heard again. */
@@ -35,6 +35,6 @@ final class SilentSpares {
     private List<Node> missed(OperationRequest.Start start, RefusedException refused) {
         boolean lacksNodes =
                 refused.code() == RefusalCode.NOT_ENOUGH_NODES || refused.code() == RefusalCode.NODE_IN_USE;
-        return lacksNodes ? nodes.silentSpares(start.nodes()) : List.of();
+        return lacksNodes ? nodes.silent(start.nodes()) : List.of();
     }
 }

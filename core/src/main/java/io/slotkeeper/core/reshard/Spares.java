@@ -31,7 +31,7 @@ public final class Spares {
     static final long SETTLED_MILLIS = 10_000;
 
     private final LoopContext context;
-    private final NodePlanner nodes;
+    private final SpareNodes nodes;
     private final OperationPlanner planner;
     private List<Node> waiting = List.of();
     private long sinceNanos;
@@ -40,7 +40,7 @@ public final class Spares {
 
     public Spares(LoopContext context) {
         this.context = context;
-        this.nodes = new NodePlanner(context);
+        this.nodes = SpareNodes.forReplicas(context);
         this.planner = new OperationPlanner(context);
     }
 
@@ -48,7 +48,7 @@ public final class Spares {
         if (context.options().policies().spares() == SparePolicy.WAIT) {
             return;
         }
-        List<Node> now = isCalm() ? nodes.spares() : List.of();
+        List<Node> now = isCalm() ? nodes.waiting() : List.of();
         if (!now.equals(waiting)) {
             waiting = now;
             sinceNanos = context.now().nanos();
@@ -84,7 +84,7 @@ public final class Spares {
 
     /** Whoever has aborted the forming of a shard does not want it to begin again by itself. */
     private List<Node> untried() {
-        return waiting.stream()
+        return SpareNodes.forShards(context).waiting().stream()
                 .filter(node ->
                         !context.state().maintenance().membership().returned().contains(node.id()))
                 .toList();

@@ -56,7 +56,8 @@ public final class FakeClusterCommands {
         nodes.values().forEach(node -> node.bannedUntilNanos.clear());
     }
 
-    void meet(FakeNode node, NodeId id) {
+    /** {@code CLUSTER MEET}. */
+    public void meet(FakeNode node, NodeId id) {
         FakeNode other = nodes.get(id);
         if (other != null && other.up) {
             tables.meet(node, other);

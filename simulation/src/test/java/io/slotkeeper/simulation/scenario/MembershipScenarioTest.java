@@ -250,6 +250,42 @@ class MembershipScenarioTest {
                 .isEqualTo(RefusalCode.NOT_A_REPLICA);
     }
 
+    /** By {@code redis-cli --cluster add-node}, or by a handshake that was meant for a lost node at its address. */
+    @Test
+    void anEmptyNodeThatHasMetTheClusterBecomesAReplica() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent met = spare(cluster);
+        cluster.redis()
+                .commands()
+                .meet(met.node(), cluster.shard("s1").primary().id());
+        cluster.run(3000);
+        assertThat(met.node().known).hasSizeGreaterThan(1);
+
+        assertThat(refused(
+                        cluster,
+                        request(
+                                OperationKind.ADD_SHARD,
+                                "",
+                                met.name(),
+                                spare(cluster).name())))
+                .isEqualTo(RefusalCode.NODE_IN_USE);
+        Operation begun = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", met.name()));
+
+        assertThat(awaitEnd(cluster, begun)).isEqualTo(OperationState.DONE);
+        assertThat(met.node().primary()).contains(cluster.shard("s2").primary().id());
+    }
+
+    @Test
+    void anEmptyNodeThatHasMetStrangersIsRefused() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        FakeAgent met = spare(cluster);
+        cluster.redis().commands().meet(met.node(), cluster.addNode().id());
+        cluster.run(3000);
+
+        assertThat(refused(cluster, request(OperationKind.ADD_REPLICA, "s2", met.name())))
+                .isEqualTo(RefusalCode.NODE_IN_USE);
+    }
+
     @Test
     void aPauseDoesNotHoldUpWhatSomebodyAskedFor() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
