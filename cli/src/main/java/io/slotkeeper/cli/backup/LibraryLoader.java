@@ -2,6 +2,7 @@ package io.slotkeeper.cli.backup;
 
 import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.core.resp.Answer;
 import java.io.IOException;
@@ -45,26 +46,35 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     }
 
     private void load(ShardMap.Shard shard, String code, boolean replace) throws IOException {
-        try (NodeLink link = NodeLink.open(shard.primary(), target.access())) {
-            Answer answer =
-                    replace ? link.ask("FUNCTION", "LOAD", "REPLACE", code) : link.ask("FUNCTION", "LOAD", code);
-            if (answer.isError()) {
-                listener.accept("Shard " + shard.id() + " has not taken the library of functions '" + name(code) + "': "
-                        + answer.text() + ".");
-            }
+        Answer answer =
+                replace ? change(shard, "FUNCTION", "LOAD", "REPLACE", code) : change(shard, "FUNCTION", "LOAD", code);
+        if (answer.isError()) {
+            listener.accept("Shard " + shard.id() + " has not taken the library of functions '" + name(code) + "': "
+                    + answer.text() + ".");
         }
     }
 
     /** Removes libraries by their names. */
     public void delete(List<String> names) throws IOException {
         for (ShardMap.Shard shard : target.shards()) {
-            try (NodeLink link = NodeLink.open(shard.primary(), target.access())) {
-                for (String name : names) {
-                    // One that is gone already is as good.
-                    link.ask("FUNCTION", "DELETE", name);
-                }
+            for (String name : names) {
+                // One that is gone already is as good.
+                change(shard, "FUNCTION", "DELETE", name);
             }
         }
+    }
+
+    /** Returns no refusal that passes, as that of a fenced primary does. */
+    private Answer change(ShardMap.Shard shard, String... words) throws IOException {
+        return target.patiently(() -> {
+            try (NodeLink link = target.open(shard)) {
+                Answer answer = link.ask(words);
+                if (answer.isError() && !RestoreFailure.isFinal(answer)) {
+                    throw new RefusedByNodeException(link.node(), words[0], answer);
+                }
+                return answer;
+            }
+        });
     }
 
     private static String name(String code) {

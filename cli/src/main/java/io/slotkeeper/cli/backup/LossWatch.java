@@ -8,29 +8,26 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Finds out whether a cluster that is being filled may have lost keys that it had acknowledged: to another primary, to another start of its
  * server, or to a {@code maxmemory-policy}. Used by one thread.
  */
 public final class LossWatch implements Closeable {
-    private static final long PAUSE_MILLIS = 100;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-
     private final RestoreTarget target;
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
     private Map<String, Server> servers;
 
-    private record Server(ShardNode node, SlotSet slots, long epoch, String run, long evicted) {
+    private record Server(ShardMap.Shard shard, String run, long evicted) {
         boolean isSame(Server other) {
-            return epoch == other.epoch && run.equals(other.run);
+            return shard.epoch() == other.shard.epoch() && run.equals(other.run);
         }
     }
 
     /** Begins to watch. */
-    public LossWatch(RestoreTarget target) throws IOException, InterruptedException {
+    public LossWatch(RestoreTarget target) throws IOException {
         this.target = target;
         this.servers = servers();
     }
@@ -41,19 +38,23 @@ public final class LossWatch implements Closeable {
      * @throws RestoreFailure if a server has thrown keys away: it would do so again
      * @throws IOException if a primary does not answer, nor another one of its shard, for a minute
      */
-    public SlotSet lost() throws IOException, InterruptedException {
+    public SlotSet lost() throws IOException {
         Map<String, Server> before = servers;
         servers = servers();
-        SlotSet lost = SlotSet.empty();
+        SlotSet moved = ShardMap.moved(shards(before), shards(servers));
+        // What has happened to a shard before it came, or before it went, cannot be told.
+        SlotSet lost = before.keySet().equals(servers.keySet()) ? SlotSet.empty() : moved;
         // Not by the target's map, which other threads renew.
         for (Map.Entry<String, Server> shard : servers.entrySet()) {
             Server now = shard.getValue();
             Server then = before.getOrDefault(shard.getKey(), now);
             if (!now.isSame(then)) {
-                // Slots that have moved away since have taken the gap along.
-                lost = lost.union(then.slots()).union(now.slots());
+                // Slots that have moved away since, or only through the shard, have taken the gap along.
+                lost = lost.union(then.shard().slots())
+                        .union(now.shard().slots())
+                        .union(moved);
             } else if (now.evicted() > then.evicted()) {
-                throw new RestoreFailure("it does not fit: " + now.node() + " has thrown away "
+                throw new RestoreFailure("it does not fit: " + now.shard().primary() + " has thrown away "
                         + (now.evicted() - then.evicted())
                         + " keys, by its maxmemory-policy, to make room for others. Raise its maxmemory");
             }
@@ -61,9 +62,12 @@ public final class LossWatch implements Closeable {
         return lost;
     }
 
-    private Map<String, Server> servers() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (true) {
+    private static List<ShardMap.Shard> shards(Map<String, Server> servers) {
+        return servers.values().stream().map(Server::shard).toList();
+    }
+
+    private Map<String, Server> servers() throws IOException {
+        return target.patiently(() -> {
             try {
                 Map<String, Server> now = new HashMap<>();
                 for (ShardMap.Shard shard : target.presentShards()) {
@@ -72,13 +76,9 @@ public final class LossWatch implements Closeable {
                 return now;
             } catch (IOException e) {
                 close();
-                if (System.nanoTime() - deadline > 0) {
-                    throw e;
-                }
-                // The node, or its successor, may answer by then.
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                throw e;
             }
-        }
+        });
     }
 
     private Server server(ShardMap.Shard shard) throws IOException {
@@ -93,7 +93,7 @@ public final class LossWatch implements Closeable {
         }
         String run = link.require("INFO", "server").info("run_id");
         Answer stats = link.require("INFO", "stats");
-        return new Server(node, shard.slots(), shard.epoch(), run, stats.number("evicted_keys"));
+        return new Server(shard, run, stats.number("evicted_keys"));
     }
 
     @Override

@@ -106,20 +106,18 @@ public final class Restore {
     private void restore(BackupSource source, RestoreTarget target, List<Inspection> dumps, Crew crew)
             throws IOException, InterruptedException {
         try (LossWatch watch = new LossWatch(target)) {
-            if (pattern.isEmpty()) {
-                new LibraryLoader(target, listener)
-                        .load(
-                                dumps.stream()
-                                        .flatMap(dump -> dump.libraries().stream())
-                                        .toList(),
-                                replace);
-            }
+            List<byte[]> libraries = pattern.isPresent()
+                    ? List.of()
+                    : dumps.stream().flatMap(dump -> dump.libraries().stream()).toList();
+            new LibraryLoader(target, listener).load(libraries, replace);
             pass(source, target, crew, SlotSet.all(), count);
             if (pattern.isEmpty() && source.manifest().declared() != null) {
                 source.manifest().declared().restore(client, replace, listener);
             }
             for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
-                listener.accept("A primary was replaced, or has restarted: keys that it may lack are restored again.");
+                listener.accept(
+                        "A primary is new or gone, or has restarted: keys that it may lack are restored again.");
+                new LibraryLoader(target, thereAlready -> {}).load(libraries, replace);
                 pass(source, target, crew, lost, new RestoreCount());
             }
         }

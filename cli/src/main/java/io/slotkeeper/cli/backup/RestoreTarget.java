@@ -6,11 +6,18 @@ import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.node.KeyText;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.core.resp.Answer;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +25,11 @@ import org.slf4j.LoggerFactory;
 public final class RestoreTarget {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreTarget.class);
     private static final long FRESH_NANOS = 100_000_000;
+    private static final long PAUSE_MILLIS = 100;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    /** Outlasts a failover, and soon tells whoever cannot reach the nodes at all. */
+    private static final long FIRST_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final String LONGEST = "proto-max-bulk-len";
     private static final long USUAL_LONGEST = 512L << 20;
 
@@ -27,6 +39,17 @@ public final class RestoreTarget {
     private ShardMap map;
     private ShardMap.Shard[] owners;
     private long readNanos;
+
+    /**
+     * What can be done again when it has failed.
+     *
+     * @param <T> its result
+     */
+    @FunctionalInterface
+    public interface Attempt<T> {
+        /** Looks the nodes up anew. */
+        T run() throws IOException, InterruptedException;
+    }
 
     /**
      * Asks where the slots are.
@@ -42,9 +65,58 @@ public final class RestoreTarget {
 
     /** Users without the right to ask have the usual limit. */
     private long longest() throws IOException {
-        try (NodeLink link = NodeLink.open(shards().get(0).primary(), access)) {
-            String value = link.ask("CONFIG", "GET", LONGEST).setting();
-            return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : USUAL_LONGEST;
+        String value = within(FIRST_PATIENCE_NANOS, () -> {
+            try (NodeLink link = open(shards().get(0))) {
+                return link.ask("CONFIG", "GET", LONGEST).setting();
+            }
+        });
+        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : USUAL_LONGEST;
+    }
+
+    /** Tries again for a minute, with a new slot map: a primary that is fenced or replaced just now is no reason to end hours of work. */
+    public <T> T patiently(Attempt<T> attempt) throws IOException {
+        return within(PATIENCE_NANOS, attempt);
+    }
+
+    private <T> T within(long nanos, Attempt<T> attempt) throws IOException {
+        OptionalLong failedNanos = OptionalLong.empty();
+        try {
+            while (true) {
+                try {
+                    return attempt.run();
+                } catch (IOException e) {
+                    failedNanos = OptionalLong.of(failedNanos.orElseGet(System::nanoTime));
+                    if (isFinal(e) || System.nanoTime() - failedNanos.getAsLong() > nanos) {
+                        throw e;
+                    }
+                    // The node, or its successor, may answer by then.
+                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                    refresh();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while a node was waited for");
+        }
+    }
+
+    private static boolean isFinal(IOException failure) {
+        return failure instanceof RestoreFailure
+                || failure instanceof SSLHandshakeException
+                || (failure instanceof RefusedByNodeException refused && (refused.isForGood() || refused.isFull()));
+    }
+
+    /** A connection to whoever is its primary by now. */
+    public NodeLink open(ShardMap.Shard shard) throws IOException {
+        ShardNode primary = shards().stream()
+                .filter(now -> now.id().equals(shard.id()))
+                .findFirst()
+                .orElse(shard)
+                .primary();
+        try {
+            return NodeLink.open(primary, access);
+        } catch (SocketException | SocketTimeoutException e) {
+            throw new IOException(primary + " cannot be reached: " + e.getMessage(), e);
         }
     }
 
@@ -80,7 +152,7 @@ public final class RestoreTarget {
     }
 
     /** Asks however lately that was done; as they were if no coordinator answers. */
-    List<ShardMap.Shard> presentShards() {
+    public List<ShardMap.Shard> presentShards() {
         try {
             ShardMap fresh = ShardMap.of(client);
             take(fresh);
@@ -139,8 +211,10 @@ public final class RestoreTarget {
 
     /** Asks a shard's primary over a connection of its own. */
     public Answer ask(ShardMap.Shard shard, String... words) throws IOException {
-        try (NodeLink link = NodeLink.open(shard.primary(), access)) {
-            return link.require(words);
-        }
+        return patiently(() -> {
+            try (NodeLink link = open(shard)) {
+                return link.require(words);
+            }
+        });
     }
 }

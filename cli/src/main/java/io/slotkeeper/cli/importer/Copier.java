@@ -78,18 +78,27 @@ record Copier(RestoreTarget target, Databases databases, SourceReader source, In
         return inside;
     }
 
-    /** Deletes keys of these slots that the source does not have. */
+    /** Deletes keys of these slots that the source does not have. A slot that moves meanwhile may take them to a shard that was listed before. */
     void sweep(SlotSet slots) throws IOException, InterruptedException {
-        for (ShardMap.Shard shard : target.shards()) {
-            if (shard.slots().intersects(slots)) {
-                sweep(shard, slots);
+        SlotSet left = slots;
+        while (!left.isEmpty()) {
+            SlotSet swept = left;
+            List<ShardMap.Shard> shards = target.presentShards();
+            for (ShardMap.Shard shard : shards) {
+                if (shard.slots().intersects(swept)) {
+                    target.patiently(() -> {
+                        sweep(shard, swept);
+                        return null;
+                    });
+                }
             }
+            settle();
+            left = swept.intersect(ShardMap.moved(shards, target.presentShards()));
         }
-        settle();
     }
 
     private void sweep(ShardMap.Shard shard, SlotSet slots) throws IOException, InterruptedException {
-        try (NodeLink link = NodeLink.open(shard.primary(), target.access())) {
+        try (NodeLink link = target.open(shard)) {
             String cursor = "0";
             do {
                 List<Answer> page =

@@ -219,11 +219,11 @@ public final class Import {
     }
 
     /** @return whether the cluster has all that it was given */
-    private boolean requireNothingLost() throws IOException, InterruptedException {
+    private boolean requireNothingLost() throws IOException {
         SlotSet lost = watch.lost();
         if (!lost.isEmpty()) {
             options.listener()
-                    .accept("A primary of the cluster was replaced, or has restarted: the slots " + lost
+                    .accept("A primary of the cluster is new or gone, or has restarted: the slots " + lost
                             + " are copied again.");
             crew.copyAgain(lost);
         }
@@ -252,11 +252,10 @@ public final class Import {
         long begun = System.nanoTime();
         boolean done = false;
         try {
-            fence.shut();
+            fence.shutFor(LONGEST_PAUSE_NANOS);
             if (isComplete(begun) && requireNothingLost() && isSourceSame()) {
                 crew.requireInCharge();
-                done = true;
-                mark.remove();
+                done = fence.isShut() && mark.remove() && fence.keep();
                 pauseNanos = System.nanoTime() - begun;
             }
             return done;

@@ -26,7 +26,6 @@ public final class ImportMark {
     static final byte[] KEY = NAME.getBytes(StandardCharsets.US_ASCII);
     private static final long BEAT_MILLIS = 3_000;
     private static final long POLL_MILLIS = 200;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final RestoreTarget target;
     private final String source;
@@ -73,49 +72,41 @@ public final class ImportMark {
     }
 
     private String read() throws IOException {
-        return ask("GET", NAME).text();
+        return target.patiently(() -> ask("GET", NAME)).text();
     }
 
     /** Names the servers that are about to refuse writes. */
-    void fences(Map<String, String> before) throws IOException, InterruptedException {
+    void fences(Map<String, String> before) throws IOException {
         fence = before;
         write();
     }
 
     /** Writes it; about once a second, as a sign of life. */
-    void write() throws IOException, InterruptedException {
+    void write() throws IOException {
         beat++;
         Map<String, Object> mark = new LinkedHashMap<>();
         mark.put("source", source);
         mark.put("process", ProcessHandle.current().pid());
         mark.put("beat", beat);
         mark.put("fence", fence);
-        set(Json.write(mark));
+        target.patiently(() -> ask("SET", NAME, Json.write(mark)));
     }
 
-    /** A primary that is fenced or replaced just now is no reason to end hours of work. */
-    private void set(String value) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (true) {
-            try {
-                ask("SET", NAME, value);
-                return;
-            } catch (IOException e) {
-                boolean forGood =
-                        e instanceof RefusedByNodeException refused && (refused.isForGood() || refused.isFull());
-                if (forGood || System.nanoTime() - deadline > 0) {
-                    throw e;
-                }
-                // The node, or its successor, may take it by then.
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-                target.refresh();
+    /**
+     * All is there.
+     *
+     * @return false if its primary has failed just now, and may have taken keys with it
+     */
+    boolean remove() throws IOException {
+        try {
+            ask("DEL", NAME);
+            return true;
+        } catch (IOException e) {
+            if (e instanceof RefusedByNodeException refused && refused.isForGood()) {
+                throw e;
             }
+            return false;
         }
-    }
-
-    /** All is there. */
-    void remove() throws IOException {
-        ask("DEL", NAME);
     }
 
     private Answer ask(String... words) throws IOException {

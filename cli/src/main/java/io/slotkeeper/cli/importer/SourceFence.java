@@ -9,12 +9,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has the servers of the source refuse writes: they ask for more replicas than anybody has. What they had before is known before that, so that a
  * later start can undo it.
  */
 final class SourceFence implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceFence.class);
     private static final String REPLICAS = "min-replicas-to-write";
     private static final String LAG = "min-replicas-max-lag";
     private static final String MORE_THAN_ANYBODY_HAS = "255";
@@ -22,6 +27,13 @@ final class SourceFence implements Closeable {
     private final NodeAccess access;
     private final Map<ShardNode, String> before = new LinkedHashMap<>();
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private State state = State.OPEN;
+
+    private enum State {
+        OPEN,
+        SHUT,
+        KEPT
+    }
 
     private SourceFence(NodeAccess access) {
         this.access = access;
@@ -71,15 +83,42 @@ final class SourceFence implements Closeable {
         return notes;
     }
 
-    /** From its end on they accept no write. */
-    void shut() throws IOException {
+    /** From its end on they accept no write: for so long, whatever the caller waits for meanwhile, unless it is {@linkplain #keep kept}. */
+    synchronized void shutFor(long nanos) throws IOException {
+        state = State.SHUT;
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
         for (ShardNode node : before.keySet()) {
             set(node, MORE_THAN_ANYBODY_HAS);
         }
     }
 
+    private synchronized void expire() {
+        try {
+            if (isShut()) {
+                lift();
+            }
+        } catch (IOException e) {
+            // The caller finds that it is over, and lifts it once more.
+            LOG.debug("The source may still refuse writes", e);
+        }
+    }
+
+    /** Whether its time still runs. */
+    synchronized boolean isShut() {
+        return state == State.SHUT;
+    }
+
+    /** For good. Returns false if it is too late for that. */
+    synchronized boolean keep() {
+        if (isShut()) {
+            state = State.KEPT;
+        }
+        return state == State.KEPT;
+    }
+
     /** They accept writes again. */
-    void lift() throws IOException {
+    synchronized void lift() throws IOException {
+        state = State.OPEN;
         for (Map.Entry<ShardNode, String> node : before.entrySet()) {
             set(node.getKey(), node.getValue());
         }
@@ -99,7 +138,7 @@ final class SourceFence implements Closeable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         links.values().forEach(NodeLink::close);
     }
 }

@@ -83,6 +83,14 @@ public record ShardMap(long version, List<Shard> shards) {
         return owners;
     }
 
+    /** The slots that have another owner afterwards. */
+    public static SlotSet moved(List<Shard> before, List<Shard> after) {
+        Map<String, SlotSet> owned = before.stream().collect(Collectors.toMap(Shard::id, Shard::slots));
+        return after.stream()
+                .map(shard -> shard.slots().minus(owned.getOrDefault(shard.id(), SlotSet.empty())))
+                .reduce(SlotSet.empty(), SlotSet::union);
+    }
+
     /** Whether the same shards own the same slots. */
     public boolean isOwnedAs(ShardMap other) {
         return slots().equals(other.slots());

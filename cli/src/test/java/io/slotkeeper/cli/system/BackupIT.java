@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -180,6 +181,32 @@ class BackupIT {
             assertThat(restoring.join().code()).as(restoring.join().toString()).isZero();
             assertThat(keys).map(key -> client.get(key)).containsExactly("saved", "newer", "saved");
             keys.forEach(client::del);
+        }
+    }
+
+    @Test
+    void aRestoreWaitsForAPrimaryThatIsAboutToBeReplaced(SystemCluster cluster) {
+        Path backup = temporary.resolve("backup");
+        String key = keyOf(cluster, "s2");
+        try (RedisProbe primary = cluster.probe(cluster.primary("s2"))) {
+            primary.command("SET", key, "saved");
+            assertThat(cluster.cli("backup", "--to=" + backup).code()).isZero();
+            primary.command("DEL", key);
+        }
+        assertThat(cluster.cli("pause", "--shard=s2").code()).isZero();
+        cluster.server(cluster.primary("s2")).kill9();
+
+        CompletableFuture<CommandResult> restoring = CompletableFuture.supplyAsync(
+                () -> cluster.cli("restore", backup.toString(), "--match=replaced*", "--replace"));
+        try {
+            Await.throughout(Duration.ofSeconds(1), () -> assertThat(restoring).isNotDone());
+        } finally {
+            cluster.cli("resume", "--shard=s2");
+        }
+
+        assertThat(restoring.join().code()).as(restoring.join().toString()).isZero();
+        try (RedisProbe successor = cluster.probe(cluster.primary("s2"))) {
+            assertThat(successor.command("DEL", key)).isEqualTo(1L);
         }
     }
 

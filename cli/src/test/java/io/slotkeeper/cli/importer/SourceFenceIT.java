@@ -1,0 +1,72 @@
+package io.slotkeeper.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The import may wait for a minute for a node of the cluster. Applications that write to the source must not. */
+class SourceFenceIT {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
+
+    private RedisServer server;
+    private RedisProbe source;
+    private SourceFence fence;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        RedisServerOptions options =
+                RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
+        server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
+        source = new RedisProbe(server.address());
+        fence = SourceFence.of(Map.of(server.address().toString(), "0"), OPEN);
+    }
+
+    @AfterEach
+    void end() {
+        fence.close();
+        source.close();
+        server.close();
+        FreePorts.release(server.port());
+    }
+
+    @Test
+    void itEndsByItselfAndCannotBeKeptThen() throws IOException {
+        fence.shutFor(PAUSE.toNanos());
+
+        await().atMost(SOON).ignoreExceptions().untilAsserted(() -> source.command("SET", "key", "v"));
+        assertThat(fence.keep()).isFalse();
+    }
+
+    @Test
+    void oneThatIsKeptOutlastsItsTime() throws IOException {
+        // Its lock keeps it from ending in between, however slow the machine is.
+        SourceFence locked = fence;
+        synchronized (locked) {
+            fence.shutFor(PAUSE.toNanos());
+            assertThat(fence.keep()).isTrue();
+        }
+
+        await().during(PAUSE.multipliedBy(3)).atMost(SOON).untilAsserted(() -> assertThatThrownBy(
+                        () -> source.command("SET", "key", "v"))
+                .hasMessageStartingWith("NOREPLICAS"));
+    }
+}
