@@ -1,8 +1,10 @@
 package io.slotkeeper.cli.backup;
 
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
@@ -10,15 +12,19 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds out whether a cluster that is being filled may have lost keys that it had acknowledged: to another primary, to another start of its
  * server, or to a {@code maxmemory-policy}. Used by one thread.
  */
 public final class LossWatch implements Closeable {
+    private static final Set<String> HELD_BACK =
+            Set.of(NodeSettings.NO_SYNC, Integer.toString(NodeConfig.DELAY_OF_FENCED));
+
     private final RestoreTarget target;
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
-    private Map<String, Server> servers;
+    private Map<String, Server> servers = Map.of();
 
     private record Server(ShardMap.Shard shard, String run, long evicted) {
         boolean isSame(Server other) {
@@ -93,7 +99,19 @@ public final class LossWatch implements Closeable {
         }
         String run = link.require("INFO", "server").info("run_id");
         Answer stats = link.require("INFO", "stats");
-        return new Server(shard, run, stats.number("evicted_keys"));
+        Server now = new Server(shard, run, stats.number("evicted_keys"));
+        if (!now.isSame(servers.getOrDefault(shard.id(), now)) && mayBeReplaced(shard, link)) {
+            throw new IOException(node
+                    + " has restarted, and a replica may take its place: `slotkeeper status` says what is waited for");
+        }
+        return now;
+    }
+
+    /** One that is back before its agent takes writes, which go with it. It holds back copies until its data is compared with its replicas'. */
+    private static boolean mayBeReplaced(ShardMap.Shard shard, NodeLink primary) throws IOException {
+        return shard.nodes().size() > 1
+                && HELD_BACK.contains(
+                        primary.ask("CONFIG", "GET", NodeSettings.SYNC_DELAY).setting());
     }
 
     @Override

@@ -3,13 +3,24 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.cli.backup.LossWatch;
+import io.slotkeeper.cli.backup.RestoreTarget;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.testkit.WriteLoad;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,20 +104,33 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
     }
 
+    /** Nor does a restore count on the primary meanwhile: what that takes goes with it. */
     @Test
-    void whileTheCoordinatorIsDown() {
+    void whileTheCoordinatorIsDown() throws Exception {
         History history = write();
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         long keys = keys(replica);
-        cluster.coordinator().kill9();
-        cluster.agents().restartEmpty(primary, UnaryOperator.identity()).awaitAnswering(SystemCluster.SOON);
-        assertThat(keys(primary)).isZero();
-        Await.throughout(
-                LONGER_THAN_A_SYNC,
-                () -> assertThat(keys(replica)).as("keys of the replica").isEqualTo(keys));
-        cluster.restartCoordinator();
-        assertReplaced("s1", replica, history);
+        try (LossWatch restore = watchOfRestore()) {
+            cluster.coordinator().kill9();
+            cluster.agents().restartEmpty(primary, UnaryOperator.identity()).awaitAnswering(SystemCluster.SOON);
+            assertThat(keys(primary)).isZero();
+            FutureTask<SlotSet> lost = new FutureTask<>(restore::lost);
+            new Thread(lost, "restore").start();
+            Await.throughout(
+                    LONGER_THAN_A_SYNC,
+                    () -> assertThat(keys(replica)).as("keys of the replica").isEqualTo(keys));
+            assertThat(lost).isNotDone();
+            cluster.restartCoordinator();
+            assertReplaced("s1", replica, history);
+            assertThat(lost.get().stream()).contains(0).doesNotContain(16_383);
+        }
+    }
+
+    private LossWatch watchOfRestore() throws IOException {
+        CoordinatorClient client =
+                new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
+        return new LossWatch(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
     }
 
     /** By default Redis writes a dump now and then, and comes back with the last one. */
