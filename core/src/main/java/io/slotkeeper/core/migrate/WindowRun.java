@@ -13,10 +13,8 @@ import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.WindowTurned;
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -34,7 +32,7 @@ abstract class WindowRun {
     static final long PROBLEM_MILLIS = 1000;
 
     /** Who has been replaced must not claim anything with a higher config epoch: such an order is soon void. */
-    private static final long DECISIVE_MILLIS = 1000;
+    static final long DECISIVE_MILLIS = 1000;
 
     final MigrationPort port;
     final Budget budget;
@@ -50,9 +48,7 @@ abstract class WindowRun {
     long bytes;
     String trouble = "";
     Optional<Met> met = Optional.empty();
-    private final Set<NodeId> told = new HashSet<>();
-    /** A node has not heard who owns the slots now. */
-    private boolean unheard;
+    private final Announcement announcement = new Announcement(this);
 
     /** A problem, and how the agent put it. */
     record Met(MoveProblem problem, String text) {}
@@ -200,8 +196,7 @@ abstract class WindowRun {
     /** The state or a primary has changed: the run begins again at the first step. */
     void restart() {
         step = 0;
-        told.clear();
-        unheard = false;
+        announcement.restart();
     }
 
     final MoveWindow window() {
@@ -288,49 +283,13 @@ abstract class WindowRun {
         }
     }
 
-    /**
-     * Everybody else: primaries are told, replicas wait until they have heard it, so that none of them ever claims a slot
-     * that its shard gave away. Nodes that are down hear it when they come back.
-     */
+    /** When all other nodes know who owns the slots, the run is at its next step. */
     final void tellOthers(Shard to) {
-        if (isUnproven(to)) {
-            // A former primary that is told has other slots than this one from then on, and cannot follow it with its
-            // keys.
-            return;
+        if (announcement.isHeard(to)) {
+            step++;
+            // No answer is due that would take the run further before the next tick.
+            port.wakeUp(1);
         }
-        if (unheard && !port.isChanging(to.id())) {
-            // A replica believes its own primary as long as that one has the higher config epoch.
-            order(to.primary(), to.id(), new Order.BumpEpoch(0), DECISIVE_MILLIS, raised -> unheard = false);
-            return;
-        }
-        for (Shard other : port.state().map().shards()) {
-            if (isLost(other) || other.state() == ShardState.FORMING) {
-                // It claims nothing, and takes no orders of this kind.
-                continue;
-            }
-            for (Node node : other.nodes().toList()) {
-                boolean self = node.id().equals(source) || node.id().equals(target);
-                if (!self && !told.contains(node.id()) && port.isUp(node)) {
-                    if (!port.isChanging(other.id())) {
-                        tell(node, other.id());
-                    }
-                    return;
-                }
-            }
-        }
-        step++;
-        // No answer is due that would take the run further before the next tick.
-        port.wakeUp(1);
-    }
-
-    private void tell(Node node, String shard) {
-        SlotMark mark = new SlotMark(SlotMark.Kind.NODE, window.move().slots(), target);
-        order(node, shard, new SlotOrder.SetSlots(List.of(mark)), ORDER_MILLIS, result -> {
-            if (result.done()) {
-                told.add(node.id());
-            }
-            unheard = !result.done();
-        });
     }
 
     /**
