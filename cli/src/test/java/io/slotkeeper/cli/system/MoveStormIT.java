@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.cli.system.MigrationIT.Pair;
-import io.slotkeeper.cli.system.Storm.Fault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +40,7 @@ class MoveStormIT {
         }
     }
 
-    private record Strike(Fault fault, String shard) {}
+    private record Strike(StormFault fault, String shard) {}
 
     @Test
     void noKeyIsLost() throws IOException {
@@ -60,7 +59,7 @@ class MoveStormIT {
         storm.age(pair.from(), round);
         OptionalLong ordered = begin(storm, start, pair);
 
-        if (start == Start.BY_A_TOOL && strikes.get(0).fault == Fault.CUT_WITH_OTHER_END) {
+        if (start == Start.BY_A_TOOL && strikes.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
             // Marks that both ends take with them before they were read are beyond the limits in docs/design/slots.md.
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             cluster.rest().get("/v1/status").toString())
@@ -94,7 +93,10 @@ class MoveStormIT {
     }
 
     private static void awaitState(SystemCluster cluster, long id, String states) {
-        Await.asserted(SystemCluster.START, () -> assertState(cluster, id, states));
+        Await.asserted(SystemCluster.START, () -> {
+            Shortages.resumeAfter(cluster, id);
+            assertState(cluster, id, states);
+        });
     }
 
     private static void assertState(SystemCluster cluster, long id, String states) {
@@ -103,12 +105,14 @@ class MoveStormIT {
     }
 
     private static List<Strike> strikes(Storm storm, Pair pair, Start start) {
+        // The replacement of a lost node would wait behind the paused move.
+        String unfit = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
         List<Strike> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
-                .map(shard -> new Strike(storm.anyFault(), shard))
+                .map(shard -> new Strike(storm.anyFaultBut(unfit), shard))
                 .toList();
         // A second fault while a half-moved slot cannot be marked is beyond the limits in docs/design/slots.md.
-        boolean unmarked =
-                start.isHalfDone() && both.stream().anyMatch(strike -> strike.fault == Fault.CRASH_BESIDE_FORGOTTEN);
+        boolean unmarked = start.isHalfDone()
+                && both.stream().anyMatch(strike -> strike.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
         return both.subList(0, unmarked ? 1 : storm.any(List.of(1, 1, 2)));
     }
 

@@ -3,13 +3,11 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.system.Storm.Fault;
 import io.slotkeeper.cli.system.Storm.Hosts;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,10 +86,8 @@ class ScalingStormIT {
         storm.write();
         storm.passUpTo(LASTS_MILLIS);
         for (Hosts hosts : storm.shuffled(List.of(changing, other)).subList(0, storm.any(List.of(1, 1, 2)))) {
-            // By now the shard may have nobody to forget, or be gone.
-            Fault fault = Optional.of(storm.anyFault())
-                    .filter(any -> any != Fault.CRASH_BESIDE_FORGOTTEN)
-                    .orElse(Fault.CRASH);
+            // By now the shard may have nobody to forget, or be gone before a replica can join it.
+            StormFault fault = storm.anyFaultBut(".*FORGOTTEN|LOSS_OF_DISK.*");
             System.out.println(
                     Instant.now() + " " + fault + " of " + hosts + " while " + changing.shard() + " " + what);
             storm.strike(fault, hosts, other);
@@ -115,6 +111,7 @@ class ScalingStormIT {
     private static void awaitDone(SystemCluster cluster, long id) {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
+            Shortages.resumeAfter(cluster, id);
             assertThat(operation(cluster, id).toString()).contains("\"state\":\"done\"");
         });
     }

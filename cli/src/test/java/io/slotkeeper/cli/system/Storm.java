@@ -21,68 +21,12 @@ import redis.clients.jedis.HostAndPort;
 final class Storm implements AutoCloseable {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
     private static final String FAULTS = "slotkeeper.storm.faults";
-    private static final String APPEND_ONLY = "slotkeeper.storm.append-only";
+    static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final String ATOMIC = "slotkeeper.storm.atomic";
     private static final String REPLICAS = "slotkeeper.storm.replicas";
     private static final String COORDINATORS = "slotkeeper.storm.coordinators";
-    private static final String NETWORK = "slotkeeper.storm.network";
+    static final String NETWORK = "slotkeeper.storm.network";
     private static final int SHARDS = 3;
-
-    enum Fault {
-        CRASH,
-        REBOOT,
-        REBOOT_OF_REPLICA,
-        FREEZE,
-        /** The node alone stands still. */
-        HANG,
-        HANG_OF_REPLICA,
-        FREEZE_OF_AGENT,
-        /** It closes the connections of all clients and replicas. */
-        HANG_UP,
-        CRASH_OF_AGENT,
-        CRASH_WITH_LEADER,
-        CRASH_OF_AGENT_WITH_LEADER,
-        FREEZE_OF_LEADER,
-        /** The primary starts again, once or twice, before the leader does. */
-        RESTART_WITHOUT_LEADER,
-        /** Every process of the shard ends. */
-        BLACKOUT,
-        /** Those of the other end too, and the leader. */
-        BLACKOUT_WITH_LEADER,
-        /** All nodes have been told to forget the primary at the other end of the move. */
-        CRASH_BESIDE_FORGOTTEN,
-        SWITCHOVER,
-        /** Somebody sends {@code CLUSTER FAILOVER} to a replica. */
-        SWITCHOVER_BY_HAND,
-        /** The same with {@code TAKEOVER}; beyond the limits in docs/design/slots.md if it meets a switch. */
-        TAKEOVER_BY_HAND,
-        /** A replica is told to follow the primary at the other end. */
-        REPLICATE_BY_HAND,
-        RESET_OF_REPLICA_BY_HAND,
-        /** {@code CLIENT PAUSE} of all commands. */
-        PAUSE_BY_HAND,
-        /** The primary saves, and ends in good order. */
-        SHUTDOWN_BY_HAND,
-        LONG_SCRIPT,
-        CUT,
-        CUT_INWARDS,
-        CUT_OUTWARDS,
-        CUT_FROM_OTHER_END,
-        /** The two primaries reach nobody but each other. */
-        CUT_WITH_OTHER_END,
-        /** The same for a primary and the leader. */
-        CUT_WITH_LEADER;
-
-        /** The primary starts from its append-only file, and nobody has replaced it by then. */
-        boolean restartsFromFile() {
-            return Boolean.getBoolean(APPEND_ONLY) && name().matches("RESTART.*|BLACKOUT.*");
-        }
-
-        boolean isPossible() {
-            return (!name().startsWith("CUT") || Boolean.getBoolean(NETWORK))
-                    && (!name().startsWith("BLACKOUT") || Boolean.getBoolean(APPEND_ONLY));
-        }
-    }
 
     /** A shard and the agents of its nodes, at one moment. */
     record Hosts(String shard, String primary, List<String> replicas) {
@@ -92,7 +36,7 @@ final class Storm implements AutoCloseable {
     }
 
     private final Random random = new Random();
-    private final List<Fault> faults = Stream.of(Fault.values())
+    private final List<StormFault> faults = Stream.of(StormFault.values())
             .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
             .toList();
     private final SystemCluster cluster;
@@ -160,6 +104,51 @@ final class Storm implements AutoCloseable {
         cluster.shards().forEach(cluster::awaitReplicated);
     }
 
+    /** More keys in the slots that move. */
+    void fill(String prefix, int perSlot) {
+        data.fill(prefix, slots, perSlot, 1);
+    }
+
+    /** Deletes all keys, also in the nodes' dumps. */
+    void empty() {
+        cluster.shards().forEach(shard -> insist(cluster.primary(shard), "FLUSHALL"));
+        cluster.shards().forEach(cluster::awaitReplicated);
+        cluster.agents().names().forEach(node -> insist(node, "SAVE"));
+    }
+
+    private void insist(String node, String command) {
+        Await.asserted(SystemCluster.SOON, () -> {
+            try (RedisProbe probe = cluster.probe(node)) {
+                probe.command(command);
+            }
+        });
+    }
+
+    /** Faults at one end of a move or at both; the move is ordered every other time. */
+    void strikeBesideMove(int round, String unfit) {
+        MigrationIT.Pair pair = MigrationIT.pair(cluster);
+        List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
+        List<StormFault> both = List.of(anyFaultBut(unfit), anyFaultBut(unfit)).subList(0, any(List.of(1, 2)));
+        boolean moves = random.nextBoolean();
+        System.out.println("round " + round + ": " + both + " of " + ends + (moves ? " during " + pair : ""));
+        passUpTo(1000);
+        if (moves) {
+            Await.asserted(SystemCluster.START, () -> MigrationIT.move(cluster, pair.to(), 0));
+        }
+        passUpTo(1500);
+        for (int i = 0; i < both.size(); i++) {
+            strike(both.get(i), ends.get(i), ends.get(1 - i));
+            passUpTo(1500);
+        }
+    }
+
+    void awaitOperations() {
+        Await.asserted(SystemCluster.START, () -> cluster.rest()
+                .get("/v1/operations")
+                .findValues("state")
+                .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
+    }
+
     /** Until the keys are compared. */
     void write() {
         writes.start();
@@ -186,12 +175,14 @@ final class Storm implements AutoCloseable {
         return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard));
     }
 
-    Fault anyFault() {
-        return any(faults);
+    /** @param unfit names of those that the test cannot bear; a crash comes in their place */
+    StormFault anyFaultBut(String unfit) {
+        StormFault fault = any(faults);
+        return fault.name().matches(unfit) ? StormFault.CRASH : fault;
     }
 
     /** @param other the other end of a move */
-    void strike(Fault fault, Hosts hosts, Hosts other) {
+    void strike(StormFault fault, Hosts hosts, Hosts other) {
         if (fault.restartsFromFile()) {
             // If it hits a target right after a switch: a limit in docs/design/slots.md.
             writes.letDeletedKeysComeBack();
@@ -203,7 +194,7 @@ final class Storm implements AutoCloseable {
         strikes.strike(fault, hosts, other);
     }
 
-    /** Waits until nobody has to forget a node any more that {@link Fault#CRASH_BESIDE_FORGOTTEN} has named. */
+    /** Waits until nobody has to forget a node any more that {@link StormFault#CRASH_BESIDE_FORGOTTEN} has named. */
     void outlastBans() {
         strikes.outlastBans();
     }

@@ -1,11 +1,15 @@
 package io.slotkeeper.cli.system;
 
-import io.slotkeeper.cli.system.Storm.Fault;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.slotkeeper.cli.system.Storm.Hosts;
 import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,17 +28,19 @@ final class Strikes {
 
     private final SystemCluster cluster;
     private final Meddler meddler;
+    private final Shortages shortages;
     private final Random random;
     private OptionalLong forgottenNanos = OptionalLong.empty();
 
     Strikes(SystemCluster cluster, Random random) {
         this.cluster = cluster;
         this.meddler = new Meddler(cluster);
+        this.shortages = new Shortages(cluster);
         this.random = random;
     }
 
     /** @param other the other end of a move */
-    void strike(Fault fault, Hosts hosts, Hosts other) {
+    void strike(StormFault fault, Hosts hosts, Hosts other) {
         switch (fault) {
             case CRASH -> crash(hosts.primary());
             case REBOOT -> reboot(hosts.primary());
@@ -48,6 +54,15 @@ final class Strikes {
             case CRASH_WITH_LEADER -> whileLeaderRestarts(() -> crash(hosts.primary()));
             case CRASH_OF_AGENT_WITH_LEADER -> whileLeaderRestarts(() -> crashAgent(hosts.primary()));
             case FREEZE_OF_LEADER -> freeze(cluster.coordinator(leader()));
+            case STOP_OF_AGENT -> stop(cluster.agent(hosts.primary()));
+            case STOP_OF_HOST -> stopHost(hosts.primary());
+            case STOP_OF_LEADER -> stopLeader();
+            case LOSS_OF_DATA -> loseData(hosts.primary());
+            case LOSS_OF_DISK -> loseDisk(hosts.shard(), hosts.primary());
+            case LOSS_OF_DISK_OF_REPLICA -> loseDisk(hosts.shard(), any(hosts.replicas()));
+            case SHORTAGE_OF_MEMORY -> shortages.of("maxmemory", hosts.primary(), any(DOWN_MILLIS));
+            case SHORTAGE_OF_CONNECTIONS -> shortages.of("maxclients", hosts.primary(), any(DOWN_MILLIS));
+            case SHORTAGE_OF_DISK -> shortages.ofDisk(hosts.primary(), any(DOWN_MILLIS));
             case RESTART_WITHOUT_LEADER ->
                 withoutLeader(() -> {
                     for (int left = any(List.of(1, 2)); left > 0; left--) {
@@ -63,6 +78,14 @@ final class Strikes {
                 crash(cluster.primary(hosts.shard()));
             }
             case SWITCHOVER -> cluster.cli("switchover", hosts.shard());
+            case FAILOVER -> cluster.cli("failover", hosts.shard());
+            case DRAIN -> {
+                if (cluster.cli("drain", hosts.primary()).code() == 0) {
+                    stopHost(hosts.primary());
+                }
+            }
+            case RESTART_IN_MAINTENANCE -> inMaintenance(() -> restart(hosts.primary()));
+            case FORCED_SWITCHOVER_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "FORCE");
             case SWITCHOVER_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "FAILOVER");
             case TAKEOVER_BY_HAND -> meddler.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "TAKEOVER");
             case REPLICATE_BY_HAND ->
@@ -102,6 +125,60 @@ final class Strikes {
     private void crashAgent(String node) {
         cluster.agent(node).kill9();
         pass(any(DOWN_MILLIS));
+    }
+
+    private void stop(JavaProcess process) {
+        process.terminate();
+        process.awaitExit(SystemCluster.START);
+        pass(any(DOWN_MILLIS));
+        process.start();
+    }
+
+    private void stopLeader() {
+        String leader = leader();
+        stop(cluster.coordinator(leader));
+        cluster.awaitCoordinator(leader);
+    }
+
+    private void stopHost(String node) {
+        cluster.agent(node).terminate();
+        cluster.server(node).stop();
+        cluster.agent(node).awaitExit(SystemCluster.START);
+        pass(any(DOWN_MILLIS));
+    }
+
+    private void loseData(String node) {
+        cluster.server(node).restartEmpty();
+        pass(any(DOWN_MILLIS));
+    }
+
+    /** And does what the history advises. */
+    private void loseDisk(String shard, String node) {
+        String former = cluster.nodeId(node);
+        cluster.agent(node).kill9();
+        crash(node);
+        try {
+            Files.delete(cluster.server(node).options().directory().resolve("nodes.conf"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        cluster.server(node).restartEmpty();
+        insistOn("add-replica", shard, "--nodes", node, "--detach");
+        insistOn("remove-replica", former, "--detach");
+    }
+
+    private void inMaintenance(Runnable fault) {
+        cluster.cli("pause");
+        fault.run();
+        insistOn("resume");
+    }
+
+    private void insistOn(String... words) {
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            CommandResult result = cluster.cli(words);
+            assertThat(result.code()).as(result.toString()).isZero();
+        });
     }
 
     /** A single coordinator is not asked: that would put the fault off. */
