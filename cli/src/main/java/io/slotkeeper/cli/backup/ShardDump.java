@@ -48,7 +48,7 @@ final class ShardDump implements Closeable {
         ShardDump dump = new ShardDump(shard, access);
         try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
             requireWholeSlots(primary);
-            long wanted = primary.require("INFO", "replication").number("master_repl_offset");
+            Answer wanted = primary.require("INFO", "replication");
             for (ShardNode replica : shard.nodes().subList(0, shard.nodes().size() - 1)) {
                 if (dump.isCaughtUp(replica, wanted)) {
                     dump.fromReplica = true;
@@ -64,16 +64,18 @@ final class ShardDump implements Closeable {
         HalfMovedSlots.requireNone(primary.node(), primary.ask("CLUSTER", "NODES"));
     }
 
-    private boolean isCaughtUp(ShardNode replica, long wanted) throws InterruptedException {
+    /** Offsets say nothing across histories: somebody may have told it to follow another shard's primary. */
+    private boolean isCaughtUp(ShardNode replica, Answer wanted) throws InterruptedException {
         NodeLink there = null;
         try {
             there = NodeLink.open(replica, access);
             for (int i = 0; i < CATCH_UP_POLLS; i++) {
                 Answer replication = there.require("INFO", "replication");
-                if (!replication.info("master_link_status").equals("up")) {
+                if (!replication.info("master_link_status").equals("up")
+                        || !replication.info("master_replid").equals(wanted.info("master_replid"))) {
                     break;
                 }
-                if (replication.number("master_repl_offset") >= wanted) {
+                if (replication.number("master_repl_offset") >= wanted.number("master_repl_offset")) {
                     link = there;
                     return true;
                 }

@@ -210,6 +210,35 @@ class BackupIT {
         }
     }
 
+    @Test
+    void aReplicaThatFollowsAnotherShardGivesNoDump(SystemCluster cluster) {
+        Path backup = temporary.resolve("backup");
+        assertThat(cluster.cli("pause").code()).isZero();
+        try (RedisProbe own = cluster.probe(cluster.primary("s1"));
+                RedisProbe other = cluster.probe(cluster.primary("s2"));
+                RedisProbe stray = cluster.probe(cluster.replicas("s1").get(0))) {
+            own.command("SET", keyOf(cluster, "s1"), "saved");
+            while (other.role().offset() < own.role().offset() + 100_000) {
+                other.command("SET", keyOf(cluster, "s2"), "x".repeat(1 << 20));
+            }
+            other.command("DEL", keyOf(cluster, "s2"));
+            stray.command("CLUSTER", "REPLICATE", cluster.nodeId(cluster.primary("s2")));
+            Await.asserted(SystemCluster.SOON, () -> assertThat(stray.role().offset())
+                    .isGreaterThan(own.role().offset() + 50_000));
+
+            assertThat(cluster.cli("backup", "--to=" + backup).code()).isZero();
+
+            CommandResult counted =
+                    cluster.cli("restore", backup.toString(), "--dry-run", "--match=replaced*", "-ojson");
+            assertThat(counted.json().path("restored").asInt())
+                    .as(counted.toString())
+                    .isEqualTo(1);
+            own.command("DEL", keyOf(cluster, "s1"));
+        } finally {
+            cluster.cli("resume");
+        }
+    }
+
     private static String keyOf(SystemCluster cluster, String shard) {
         int slot = cluster.rest()
                 .get("/v1/shards/" + shard)
