@@ -94,7 +94,7 @@ class MoveStormIT {
 
     private static void awaitState(SystemCluster cluster, long id, String states) {
         Await.asserted(SystemCluster.START, () -> {
-            Shortages.resumeAfter(cluster, id);
+            Shortages.resumeOperations(cluster);
             assertState(cluster, id, states);
         });
     }
@@ -147,7 +147,10 @@ class MoveStormIT {
     /** It is refused while the leader finishes a slot by itself. */
     private static long order(SystemCluster cluster, Pair pair) {
         AtomicLong id = new AtomicLong();
-        Await.asserted(SystemCluster.START, () -> id.set(MigrationIT.move(cluster, pair.to(), 0)));
+        Await.asserted(SystemCluster.START, () -> {
+            Shortages.resumeOperations(cluster);
+            id.set(MigrationIT.move(cluster, pair.to(), 0));
+        });
         return id.get();
     }
 }

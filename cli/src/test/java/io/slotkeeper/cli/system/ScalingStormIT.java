@@ -111,7 +111,7 @@ class ScalingStormIT {
     private static void awaitDone(SystemCluster cluster, long id) {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
-            Shortages.resumeAfter(cluster, id);
+            Shortages.resumeOperations(cluster);
             assertThat(operation(cluster, id).toString()).contains("\"state\":\"done\"");
         });
     }

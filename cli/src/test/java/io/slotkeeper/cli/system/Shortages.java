@@ -17,11 +17,12 @@ final class Shortages {
     }
 
     /** As an operator does who has made room. An operation that is paused for any other reason stays so. */
-    static void resumeAfter(SystemCluster cluster, long id) {
-        JsonNode operation = cluster.rest().get("/v1/operations/" + id);
-        if (operation.path("state").asText().equals("paused")
-                && operation.toString().contains("TARGET_OUT_OF_MEMORY")) {
-            cluster.cli("operations", Long.toString(id), "--resume");
+    static void resumeOperations(SystemCluster cluster) {
+        for (JsonNode operation : cluster.rest().get("/v1/operations").findParents("state")) {
+            if (operation.path("state").asText().equals("paused")
+                    && operation.toString().contains("TARGET_OUT_OF_MEMORY")) {
+                cluster.cli("operations", operation.path("id").asText(), "--resume");
+            }
         }
     }
 
