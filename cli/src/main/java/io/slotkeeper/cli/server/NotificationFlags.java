@@ -36,7 +36,7 @@ final class NotificationFlags {
             converter = CodeConverter.class,
             description =
                     "Reason codes of the entries that are told, as `slotkeeper history` shows them; repeatable, or a comma list."
-                            + " Without it: what costs a shard its primary, its writes or its guard, and RECOVERED.")
+                            + " Without it: what costs a shard its primary, its writes or its guard, what pauses an operation, and RECOVERED.")
     List<String> notifyCodes = List.of();
 
     /** Refuses files that cannot be meant, before anything is started. */

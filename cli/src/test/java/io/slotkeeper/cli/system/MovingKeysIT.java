@@ -107,6 +107,9 @@ class MovingKeysIT {
                 JsonNode paused = await(cluster, id, "paused");
                 assertThat(paused.path("code").asText()).as(paused.toString()).isEqualTo("TARGET_OUT_OF_MEMORY");
                 assertThat(paused.path("reason").asText()).contains("maxmemory");
+                assertThat(cluster.cli("status").out()).containsIgnoringWhitespaces("Operation " + id + " is paused");
+                cluster.coordinator()
+                        .awaitOutput("TARGET_OUT_OF_MEMORY: Operation " + id + " is paused", SystemCluster.SOON);
             } finally {
                 target.command("CONFIG", "SET", "maxmemory", "0");
             }

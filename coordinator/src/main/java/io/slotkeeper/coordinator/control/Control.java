@@ -17,6 +17,7 @@ import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
@@ -80,6 +81,12 @@ public final class Control implements CoordinatorOperations {
         verticle.step(event);
         if (verticle.leading() || !busShared) {
             ends.heard(event);
+        }
+        if (verticle.leading()
+                && event instanceof ControlEvent.RecordApplied applied
+                && applied.record() instanceof OperationChanged change
+                && applied.outcome().rejection().isEmpty()) {
+            NoteLog.write(change, applied.outcome().state());
         }
     }
 

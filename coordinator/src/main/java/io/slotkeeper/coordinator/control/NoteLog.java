@@ -1,7 +1,10 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.OperationChanged;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,16 @@ final class NoteLog {
                         promotion.epoch(),
                         promotion.outcome(),
                         promotion.phases()));
+    }
+
+    /** Operations tell their course to the history by themselves. */
+    static void write(OperationChanged change, ClusterState after) {
+        after.operations().find(change.id()).ifPresent(operation -> {
+            OperationStatus status = operation.status();
+            Effect.Note.Level level =
+                    MoveProblem.isProblem(status.code()) ? Effect.Note.Level.WARNING : Effect.Note.Level.INFO;
+            write(new Effect.Note(level, operation.plan().shard(), status.code(), change.sentence(status)), after);
+        });
     }
 
     static void leadership(boolean gained, long term) {

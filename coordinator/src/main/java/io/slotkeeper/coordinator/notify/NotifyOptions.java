@@ -1,9 +1,12 @@
 package io.slotkeeper.coordinator.notify;
 
+import io.slotkeeper.core.protocol.MoveProblem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who is told of what.
@@ -14,19 +17,22 @@ import java.util.Set;
  */
 public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<String> codes) {
     /** What somebody may have to get up for, and its end. */
-    public static final Set<String> USUAL = Set.of(
-            "PRIMARY_CRASHED",
-            "PRIMARY_HUNG",
-            "PRIMARY_UNREACHABLE",
-            "PRIMARY_PARTITIONED",
-            "PRIMARY_KILLED",
-            "PRIMARY_RESTARTED_EMPTY",
-            "PRIMARY_REFUSES_WRITES",
-            "COPY_WITHHELD",
-            "SHARD_LOST",
-            "SHARD_WITHOUT_REPLICA",
-            "AGENT_LOST",
-            "RECOVERED");
+    public static final Set<String> USUAL = Stream.concat(
+                    Stream.of(
+                            "PRIMARY_CRASHED",
+                            "PRIMARY_HUNG",
+                            "PRIMARY_UNREACHABLE",
+                            "PRIMARY_PARTITIONED",
+                            "PRIMARY_KILLED",
+                            "PRIMARY_RESTARTED_EMPTY",
+                            "PRIMARY_REFUSES_WRITES",
+                            "COPY_WITHHELD",
+                            "SHARD_LOST",
+                            "SHARD_WITHOUT_REPLICA",
+                            "AGENT_LOST",
+                            "RECOVERED"),
+                    Stream.of(MoveProblem.values()).map(MoveProblem::name))
+            .collect(Collectors.toUnmodifiableSet());
 
     /** Nobody is told of anything. */
     public static final NotifyOptions NONE = new NotifyOptions(Optional.empty(), Optional.empty(), Set.of());

@@ -13,9 +13,11 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -73,6 +75,7 @@ public final class Overviews {
         String text = Stream.of(
                         troubles.isEmpty() ? Stream.of("All " + shards.size() + " shards serve.") : troubles.stream(),
                         warnings.stream().map(ShardStatus.Finding::text),
+                        stuckOperation().stream(),
                         troubles.isEmpty() ? incomplete() : Stream.<String>empty())
                 .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
@@ -123,6 +126,17 @@ public final class Overviews {
             status.refusal().ifPresent(refusal -> texts.add(0, refusal));
         }
         return texts.stream().map(text -> id + ": " + text).toList();
+    }
+
+    /** One that has paused by itself stays so until people act, and all others wait behind it. */
+    private Optional<String> stuckOperation() {
+        return context.state()
+                .operations()
+                .current()
+                .filter(operation -> operation.state() == OperationState.PAUSED
+                        && MoveProblem.isProblem(operation.status().code()))
+                .map(operation -> "Operation " + operation.id() + " is paused: "
+                        + operation.status().text());
     }
 
     /** What shards lack, and nobody is about to give them. */

@@ -95,7 +95,8 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         };
     }
 
-    private String sentence(OperationStatus next) {
+    /** What the history says of it. */
+    public String sentence(OperationStatus next) {
         return "Operation " + id + " is " + next.state().label() + (next.text().isEmpty() ? "." : ": " + next.text());
     }
 
