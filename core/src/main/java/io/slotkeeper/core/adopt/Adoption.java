@@ -10,8 +10,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.Charge;
 import io.slotkeeper.core.record.CustodyChanged;
 import io.slotkeeper.core.record.EraBegun;
@@ -19,10 +19,8 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.CustodyRequest;
 import io.slotkeeper.core.request.CustodyResult;
 import io.slotkeeper.core.request.RefusalCode;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -37,13 +35,13 @@ import java.util.stream.Stream;
  * charge         wish     what happens                                                        next charge
  * IN_CHARGE      observe  there is no shard yet: the nodes are read as they are               OBSERVING
  *                adopt    there is no shard yet: the nodes are checked and read               TAKING_OVER
- *                release  no election or operation is under way                               HANDING_BACK
+ *                release  no election or operation is under way, see {@link ReleaseCheck}     HANDING_BACK
  *                always   agents obey another group: nothing is done, and without operations    OBSERVING
  * OBSERVING      adopt    the nodes are checked and read                                      TAKING_OVER
  *                always   the map follows the nodes, see {@link ClusterReading}               OBSERVING
- * TAKING_OVER    always   an era has begun, and every node is configured                      IN_CHARGE
+ * TAKING_OVER    always   an era has begun, and every node that runs is configured            IN_CHARGE
  *                release  or not every node is configured in {@link #TAKE_OVER_WITHIN_MILLIS}  HANDING_BACK
- * HANDING_BACK   always   every node that is not released is told to; none is left            OBSERVING
+ * HANDING_BACK   always   every agent is told to let go, see {@link HandBack}; none is left   OBSERVING
  * </pre>
  */
 public final class Adoption {
@@ -59,7 +57,7 @@ public final class Adoption {
     private final LoopContext context;
     private final Declarations declarations;
     private final Arrivals arrivals;
-    private final Set<NodeId> releasing = new HashSet<>();
+    private final HandBack handBack;
     private List<Shard> lastReading = List.of();
     private long readSinceNanos;
     private long chargeSinceNanos;
@@ -69,6 +67,7 @@ public final class Adoption {
         this.context = context;
         this.declarations = declarations;
         this.arrivals = new Arrivals(context);
+        this.handBack = new HandBack(context);
         this.chargeSinceNanos = context.now().nanos();
     }
 
@@ -184,21 +183,19 @@ public final class Adoption {
                     "a primary is being elected, or an operation has not ended; wait for its end, or abort it"
                             + " (slotkeeper operations)");
         } else {
+            releaseUnlessObjected(requestId, dryRun);
+        }
+    }
+
+    private void releaseUnlessObjected(long requestId, boolean dryRun) {
+        List<String> objections = ReleaseCheck.objections(
+                context.state().map().shards().stream().map(context::view).toList());
+        if (objections.isEmpty()) {
             List<NodeSight> sights = nodesOfMap().stream().map(context::sight).toList();
-            List<String> silent = sights.stream()
-                    .filter(NodeSight::agentLost)
-                    .map(NodeSight::name)
-                    .toList();
-            if (!silent.isEmpty()) {
-                context.refuse(
-                        requestId,
-                        RefusalCode.ADOPTION_REFUSED,
-                        "the agents of " + String.join(", ", silent)
-                                + " are silent, so their nodes cannot get their settings back; start them again");
-            } else {
-                String text = CustodyTexts.release(sights, context.custody());
-                change(requestId, dryRun, Charge.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
-            }
+            String text = CustodyTexts.release(sights, context.custody());
+            change(requestId, dryRun, Charge.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
+        } else {
+            context.refuse(requestId, RefusalCode.ADOPTION_REFUSED, String.join(". ", objections));
         }
     }
 
@@ -241,7 +238,6 @@ public final class Adoption {
             case TAKING_OVER -> takeOver();
             case HANDING_BACK -> handBack();
             case IN_CHARGE -> {
-                releasing.clear();
                 if (context.isOutranked()) {
                     yieldToOthers();
                 }
@@ -293,6 +289,8 @@ public final class Adoption {
         }
         List<NodeSight> left = nodesOfMap().stream()
                 .map(context::sight)
+                // Its replica leaves failovers to Slotkeeper already; what comes back is configured then.
+                .filter(s -> !s.isIn(ProcessState.GONE))
                 .filter(s -> s.view().filter(v -> s.isUp() && v.configured()).isEmpty())
                 .toList();
         if (left.isEmpty()) {
@@ -314,37 +312,12 @@ public final class Adoption {
     }
 
     private void handBack() {
-        boolean left = false;
-        for (Node node : nodesOfMap()) {
-            NodeSight sight = context.sight(node);
-            if (sight.isUp() && needsRelease(sight.view().orElse(null), node)) {
-                left = true;
-                release(node);
-            } else if (!sight.isUp() && !sight.isGone()) {
-                left = true;
-            }
-        }
-        if (!left && releasing.isEmpty()) {
+        if (handBack.advance()) {
             context.propose(record(
                     Charge.OBSERVING,
                     List.of(),
                     "RELEASED",
                     "The nodes have their former settings and their own failover back; Slotkeeper observes."));
-        }
-    }
-
-    private boolean needsRelease(NodeView view, Node node) {
-        return view == null
-                || view.configured()
-                || view.fenced()
-                || view.config().noFailover()
-                        != context.custody().former(node.id()).noFailover();
-    }
-
-    private void release(Node node) {
-        if (releasing.add(node.id())) {
-            NodeConfig former = context.custody().former(node.id());
-            order(node, new Order.Release(former), outcome -> releasing.remove(node.id()));
         }
     }
 
@@ -367,6 +340,7 @@ public final class Adoption {
             }
             chargeSinceNanos = context.now().nanos();
             lastReading = List.of();
+            handBack.forget();
             eraBegun = false;
         } else if (record instanceof EraBegun) {
             eraBegun = true;

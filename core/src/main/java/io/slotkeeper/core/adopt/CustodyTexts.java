@@ -33,8 +33,9 @@ final class CustodyTexts {
 
     /** The settings that the nodes will get. */
     static String takeOver(List<NodeSight> sights) {
-        return changes(
-                sights, "", sight -> sight.view().map(view -> view.config().toBeChanged()));
+        return changes(sights, "", sight -> sight.view()
+                        .map(view -> view.config().toBeChanged()))
+                + " No redis.conf is changed: docs/adopt.md has the lines that keep the data of a node that restarts.";
     }
 
     /** The settings that they will get back. */

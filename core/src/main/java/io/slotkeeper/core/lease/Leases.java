@@ -139,7 +139,7 @@ public final class Leases {
     /** A node that is being handed back has a lease until its agent guards it no more. */
     private boolean mayGrant(Shard shard, AgentSession session) {
         boolean guarded = context.custody().charge() == Charge.HANDING_BACK
-                && session.report().view().filter(NodeView::configured).isPresent();
+                && session.report().guarding().guards();
         return (context.inCharge() || guarded)
                 && shard.state() != ShardState.FORMING
                 && shard.state() != ShardState.FAILING_OVER

@@ -131,6 +131,9 @@ final class FakeExecutor {
         if (order instanceof Order.Look look) {
             return find(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
         }
+        if (order instanceof Order.Release) {
+            guard.released();
+        }
         if (!node().up) {
             return Result.FAILED;
         }
@@ -148,9 +151,6 @@ final class FakeExecutor {
         }
         if (order instanceof Order.AllowSync && !guard.mayFeed(command.guard())) {
             return Result.FAILED;
-        }
-        if (order instanceof Order.Release && !node().hung) {
-            guard.released();
         }
         if (order instanceof Order.Fence && !node().hung) {
             guard.fencedByOrder(command.guard().epoch());

@@ -116,6 +116,7 @@ public final class FakeOrders {
     private static Result release(Order.Release order, FakeNode node) {
         node.configured = false;
         node.fenced = false;
+        node.syncHeld = false;
         node.config = order.former();
         return Result.DONE;
     }

@@ -192,6 +192,22 @@ class CustodyScenarioTest {
                 .isTrue();
     }
 
+    /** Its replica has been told to leave failovers to Slotkeeper by then. */
+    @Test
+    void aPrimaryThatCrashesDuringATakeOverIsReplacedAtOnce() {
+        StagedCluster cluster = StagedCluster.running(3, 1);
+        FakeAgent old = cluster.agent("a1");
+        old.next(OrderType.CONFIGURE, Reaction.LOST);
+        told(cluster, CustodyWish.ADOPT, false);
+        cluster.crash(old);
+
+        assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old) && cluster.allActive(), 2000))
+                .isTrue();
+        cluster.start(old, false);
+        assertThat(cluster.runUntil(() -> old.node().config.isAsRequired(), 15_000))
+                .isTrue();
+    }
+
     @Test
     void aTakeOverThatFailsIsUndone() {
         StagedCluster cluster = StagedCluster.running(3, 1);

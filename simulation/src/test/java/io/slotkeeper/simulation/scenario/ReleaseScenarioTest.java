@@ -1,0 +1,93 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.request.CustodyResult;
+import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.Result;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import org.junit.jupiter.api.Test;
+
+/** A cluster is handed back while something is wrong with it. */
+class ReleaseScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(2, 1);
+    private final FakeAgent primary = cluster.primaryOf("s1");
+    private final FakeAgent replica = cluster.replicasOf("s1").get(0);
+
+    /** The whole shard was down, and the primary is back first, with less than the replica has on its disk. */
+    @Test
+    void notWhileARestartedPrimaryWaitsForItsReplica() {
+        long keys = replica.node().keys();
+        replica.node().disk.save(replica.node());
+        cluster.crash(replica);
+        cluster.restartUnseen(primary, true);
+        cluster.run(3000);
+
+        assertThat(refusal()).contains("has restarted and would overwrite", "remove-replica " + replica.name());
+
+        cluster.start(replica, false);
+        cluster.run(10_000);
+        release();
+        assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
+    }
+
+    @Test
+    void notWhileAFormerPrimaryKeepsKeysThatItsSuccessorLacks() {
+        cluster.makeHoarder(replica, 100 * primary.node().keys());
+        cluster.run(3000);
+
+        assertThat(refusal()).contains("takes itself for a primary");
+    }
+
+    @Test
+    void aReplicaThatIsDownHoldsNothingUp() {
+        cluster.crash(replica);
+        cluster.run(3000);
+
+        release();
+    }
+
+    @Test
+    void aPrimaryThatWasDownThenIsNotFencedWhenItIsBack() {
+        cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
+        cluster.run(500);
+        primary.node().disk.save(primary.node());
+        cluster.crash(primary);
+        cluster.run(3000);
+        release();
+        replica.stop();
+
+        cluster.start(primary, false);
+        cluster.run(10_000);
+
+        assertThat(primary.node().isFenced()).isFalse();
+        assertThat(cluster.acceptsWrites(primary)).isTrue();
+    }
+
+    private void release() {
+        assertThat(answer()).isInstanceOf(CustodyResult.Told.class);
+        assertThat(cluster.runUntil(() -> charge() == Charge.OBSERVING, 3000)).isTrue();
+        cluster.run(10_000);
+    }
+
+    private String refusal() {
+        CustodyResult answer = answer();
+        assertThat(answer).isInstanceOf(Result.Refused.class);
+        assertThat(charge()).isEqualTo(Charge.IN_CHARGE);
+        return ((Result.Refused) answer).text();
+    }
+
+    private CustodyResult answer() {
+        long id = cluster.wish(CustodyWish.RELEASE, false);
+        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
+        return cluster.told(id).orElseThrow();
+    }
+
+    private Charge charge() {
+        return cluster.log().state().maintenance().custody().charge();
+    }
+}
