@@ -26,9 +26,17 @@ import org.slf4j.LoggerFactory;
  * Gives the node what is declared for all nodes, and does so again for every new process of it, without being told: a server knows only what
  * is in its files. A server words what it was given in its own way; what it says right after that is what it must go on saying. All on the
  * agent's event loop.
+ *
+ * <p>A server reads its append-only file only if redis.conf says so, and replaces the file when that is switched on later. So a primary that has
+ * started without it is left as it is: the file may be the last copy.
  */
 public final class DeclaredKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredKeeper.class);
+
+    private static final String UNREAD_FILE =
+            "it has started without reading its append-only file, which switching that on would"
+                    + " replace. Write `appendonly yes` into its redis.conf; then restart it to have the data of the file, or keep"
+                    + " those that it has by CONFIG SET appendonly yes";
 
     private final NodeCommands node;
     private final Optional<Credentials> credentials;
@@ -39,6 +47,8 @@ public final class DeclaredKeeper {
     private Map<String, String> changed = Map.of();
     private String refused = "";
     private String runId = "";
+    private boolean ownsSlots;
+    private boolean sparesFile;
     /** Changes of the node that are under way. */
     private int busy;
 
@@ -52,6 +62,7 @@ public final class DeclaredKeeper {
     /** The node has answered: a new process gets everything at once. */
     public void stateRead(NodeState state) {
         String present = state.view().map(NodeView::runId).orElse("");
+        ownsSlots = state.view().filter(view -> !view.slots().isEmpty()).isPresent();
         if (state.process() == ProcessState.UP && !present.isEmpty() && !present.equals(runId)) {
             runId = present;
             kept.clear();
@@ -64,15 +75,16 @@ public final class DeclaredKeeper {
     /**
      * Puts declarations in force.
      *
-     * @param trial whether to keep to the former ones when the node refuses anything
-     * @return what the node refuses, for people; empty when it takes all
+     * @param trial somebody declares them just now: the former ones stay if the node refuses what is new
+     * @return what the node refuses, for people, in a trial only of what is new; empty when it takes all
      */
     public Future<String> apply(Declared next, boolean trial) {
         Declared before = declared;
         declared = next;
         busy++;
+        boolean newlyAppends = trial ? !before.appends() : before.revision() > 0 && !before.appends();
         return say(next)
-                .compose(present -> change(next, present))
+                .compose(present -> change(next, present, newlyAppends))
                 .compose(complaints -> say(next).map(said -> {
                     next.values().forEach((name, value) -> {
                         if (!complaints.containsKey(name) && said.concerns(name)) {
@@ -80,14 +92,17 @@ public final class DeclaredKeeper {
                         }
                     });
                     kept.keySet().retainAll(next.values().keySet());
-                    String text = String.join("; ", complaints.values());
-                    if (trial && !text.isEmpty()) {
+                    changed = Map.of();
+                    String all = String.join("; ", complaints.values());
+                    if (trial) {
+                        complaints.keySet().removeIf(name -> before.value(name).equals(next.value(name)));
+                    }
+                    if (trial && !complaints.isEmpty()) {
                         declared = before;
                     } else {
-                        refused = text;
+                        refused = all;
                     }
-                    changed = Map.of();
-                    return text;
+                    return String.join("; ", complaints.values());
                 }))
                 .onFailure(e -> {
                     // Whatever the node has now: it gets everything again when it answers.
@@ -124,10 +139,10 @@ public final class DeclaredKeeper {
                             .anyMatch(name -> name.startsWith(Declared.FUNCTION)
                                     && said.concerns(name)
                                     && !kept.containsKey(name));
-                    if (lacks) {
-                        // A replica that has become the primary, or one that took no writes when it was told.
+                    if (lacks || (sparesFile && !mayLoseFile(said))) {
+                        // Its role has changed, or it took no writes when it was told.
                         apply(wanted, false)
-                                .onFailure(e -> LOG.debug("The node was lost before it had all functions", e));
+                                .onFailure(e -> LOG.debug("The node was lost before it had all declarations", e));
                     }
                 })
                 .onFailure(e -> LOG.debug("The node did not say what it has of the declarations", e));
@@ -158,7 +173,8 @@ public final class DeclaredKeeper {
     }
 
     /** Changes what differs; returns what was refused, by name. */
-    private Future<Map<String, String>> change(Declared wanted, Said present) {
+    private Future<Map<String, String>> change(Declared wanted, Said present, boolean newlyAppends) {
+        sparesFile = wanted.appends() && !newlyAppends && mayLoseFile(present);
         Map<String, String> complaints = new TreeMap<>();
         List<String> names = new ArrayList<>();
         List<Request> requests = new ArrayList<>();
@@ -173,6 +189,10 @@ public final class DeclaredKeeper {
                 complaints.put(
                         name,
                         "agents log in with the user '" + ownUser() + "' themselves: declare others for applications");
+                return;
+            }
+            if (sparesFile && name.equals(Declared.APPEND_ONLY)) {
+                complaints.put(name, Declared.label(name) + ": " + UNREAD_FILE);
                 return;
             }
             names.add(name);
@@ -194,6 +214,11 @@ public final class DeclaredKeeper {
             }
             return complaints;
         });
+    }
+
+    /** One that has had the setting before was changed by hand since. */
+    private boolean mayLoseFile(Said present) {
+        return ownsSlots && present.rules(Declared.APPEND_ONLY).equals("no") && !kept.containsKey(Declared.APPEND_ONLY);
     }
 
     private String ownUser() {

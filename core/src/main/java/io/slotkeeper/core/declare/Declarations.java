@@ -118,7 +118,7 @@ public final class Declarations {
                     "Somebody has changed " + labels(changed) + " at " + node.label()
                             + " alone. It gets what is declared for all nodes again.");
         }
-        tell(node, outcome -> {});
+        tell(node, false, outcome -> {});
     }
 
     /**
@@ -210,9 +210,9 @@ public final class Declarations {
                 .isPresent();
     }
 
-    private void tell(Node node, Consumer<CommandOutcome> then) {
+    private void tell(Node node, boolean news, Consumer<CommandOutcome> then) {
         toldNanos.put(node.id(), context.now().nanos());
-        context.send(node, "", 0, new Order.Declare(declared(), false), Long.MAX_VALUE, TIMEOUT_MILLIS, then);
+        context.send(node, "", 0, new Order.Declare(declared(), news), Long.MAX_VALUE, TIMEOUT_MILLIS, then);
     }
 
     /** Somebody declares something, or ends that. */
@@ -329,7 +329,7 @@ public final class Declarations {
                     applied -> applied.rejection()
                             .ifPresentOrElse(
                                     why -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, why.text()),
-                                    () -> spread(id, what(name, value))));
+                                    () -> spread(id, what(name, value), advice(name))));
         });
     }
 
@@ -341,7 +341,13 @@ public final class Declarations {
         return sentence(name) + (gone ? " is removed from " : " is the same on ");
     }
 
-    private void spread(long id, String what) {
+    private static String advice(String name) {
+        return name.equals(Declared.APPEND_ONLY)
+                ? " Write the same into the redis.conf of every node: that alone says which file a server reads when it starts."
+                : "";
+    }
+
+    private void spread(long id, String what, String advice) {
         List<Node> nodes = new ArrayList<>();
         List<String> without = new ArrayList<>();
         for (Node node : context.state().nodes().values()) {
@@ -352,28 +358,28 @@ public final class Declarations {
             }
         }
         if (nodes.isEmpty()) {
-            answer(id, what, 0, without);
+            done(id, what + reached(0, without) + advice);
         }
         int[] done = {0, 0};
         for (Node node : nodes) {
-            tell(node, outcome -> {
+            tell(node, true, outcome -> {
                 if (outcome.done()) {
                     done[0]++;
                 } else {
                     without.add(node.agent());
                 }
                 if (++done[1] == nodes.size()) {
-                    answer(id, what, done[0], without);
+                    done(id, what + reached(done[0], without) + advice);
                 }
             });
         }
     }
 
-    private void answer(long id, String what, int nodes, List<String> without) {
+    private static String reached(int nodes, List<String> without) {
         String away = without.isEmpty()
                 ? ""
                 : " Not yet: " + String.join(", ", without) + "; they get it as soon as they answer.";
-        done(id, what + nodes + " nodes." + away);
+        return nodes + " nodes." + away;
     }
 
     private static String sentence(String name) {

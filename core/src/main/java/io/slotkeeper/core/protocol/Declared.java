@@ -17,6 +17,7 @@ public record Declared(long revision, SortedMap<String, String> values) {
     public static final String USER = "user:";
     public static final String SETTING = "setting:";
     public static final String FUNCTION = "function:";
+    public static final String APPEND_ONLY = SETTING + "appendonly";
     /** Nothing is declared, and nothing ever was. */
     public static final Declared NONE = new Declared(0, new TreeMap<>());
 
@@ -35,6 +36,11 @@ public record Declared(long revision, SortedMap<String, String> values) {
     /** The value of a name; absent when nothing is declared for it. */
     public Optional<String> value(String name) {
         return Optional.ofNullable(values.get(name));
+    }
+
+    /** Whether all nodes are to keep an append-only file. */
+    public boolean appends() {
+        return value(APPEND_ONLY).filter("yes"::equalsIgnoreCase).isPresent();
     }
 
     /** Whether a name with this value is removed from all nodes. */

@@ -271,7 +271,7 @@ public sealed interface Order
      * declarations they have ({@link NodeCondition#declaredRevision}).
      *
      * @param declared all that is declared
-     * @param trial when the node refuses anything of it, nothing is remembered, and the order fails
+     * @param trial somebody declares it just now: when the node refuses what is new, nothing is remembered, and the order fails
      */
     record Declare(Declared declared, boolean trial) implements Order {}
 

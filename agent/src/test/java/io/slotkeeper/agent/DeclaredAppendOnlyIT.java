@@ -1,0 +1,80 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code appendonly yes} is declared, and redis.conf does not have it: the server starts again without what its file holds. */
+class DeclaredAppendOnlyIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Declared APPENDS = Declared.NONE.with(Declared.APPEND_ONLY, Optional.of("yes"));
+
+    private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
+
+    @BeforeEach
+    void writeAndRestart() {
+        harness.awaitView(0, view -> true);
+        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+        String former = harness.awaitView(0, NodeView::clusterOk).runId();
+        command("SET", "key", "value");
+        harness.done(0, new Order.Declare(APPENDS, true));
+        awaitFile();
+        harness.restart(0);
+        harness.awaitView(0, view -> !view.runId().equals(former));
+    }
+
+    @AfterEach
+    void stop() {
+        harness.close();
+    }
+
+    @Test
+    void theFileIsLeftUntilTheServerHasReadIt() {
+        CommandReply toldAgain = harness.order(0, new Order.Declare(APPENDS, false));
+        assertThat(toldAgain.text()).contains("without reading its append-only file");
+        // Nor does that stand in the way of other declarations.
+        harness.done(0, new Order.Declare(APPENDS.with(Declared.SETTING + "hz", Optional.of("20")), true));
+
+        RedisServer plain = harness.redis.server(0);
+        plain.close();
+        try (RedisServer mended =
+                new RedisServer(plain.binary(), plain.options().withPersistence(true))) {
+            mended.start().awaitAnswering(PATIENCE);
+            assertThat(command("DBSIZE")).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void whoSwitchesItOnByHandEndsTheComplaint() {
+        assertThat(harness.order(0, new Order.Declare(APPENDS, false)).text()).isNotEmpty();
+
+        command("CONFIG", "SET", "appendonly", "yes");
+
+        assertThat(harness.order(0, new Order.Declare(APPENDS, false)).text()).isEmpty();
+    }
+
+    private void awaitFile() {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat((String) command("INFO", "persistence"))
+                .contains("aof_enabled:1", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+    }
+
+    private Object command(String... words) {
+        try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
+            return probe.command(words);
+        }
+    }
+}
