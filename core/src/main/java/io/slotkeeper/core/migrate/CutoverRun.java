@@ -5,7 +5,6 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -273,10 +272,10 @@ final class CutoverRun extends WindowRun {
         List<Long> epochs = epochs(from, to);
         Order order = new SlotOrder.RestoreKeys(
                 window().move().slots(), Endpoint.of(to.primary()), Budget.SLICE_MILLIS, copied.place());
-        order(from.primary(), from.id(), order, ORDER_MILLIS, result -> {
-            if (result.done() && MoveFigures.of(result.figures()).left() == 0) {
+        workOnCopies(from, order, figures -> {
+            if (figures.left() == 0) {
                 wholeEpochs = epochs;
-            } else if (result.done()) {
+            } else {
                 keysLost();
             }
         });

@@ -256,13 +256,27 @@ abstract class WindowRun {
 
     /** Deletes the copies that a shard's primary holds; then the run is at another step. */
     final void purge(Shard shard, SlotSet slots, NodeId owner, int next) {
-        if (!serves(shard)) {
+        workOnCopies(shard, new SlotOrder.PurgeSlots(slots, owner, Budget.SLICE_MILLIS), figures -> {
+            if (figures.left() == 0) {
+                step = next;
+            }
+        });
+    }
+
+    /**
+     * Sends an order about the copies that a shard holds. A primary that has restarted, before or meanwhile, finds none or only some of them,
+     * and its replica may take over with all.
+     *
+     * @param done hears what has come of it, if the process that was asked has done it
+     */
+    final void workOnCopies(Shard shard, Order order, Consumer<MoveFigures> done) {
+        if (!serves(shard) || isUnproven(shard)) {
             return;
         }
-        Order order = new SlotOrder.PurgeSlots(slots, owner, Budget.SLICE_MILLIS);
+        String asked = port.runId(shard.primary());
         order(shard.primary(), shard.id(), order, ORDER_MILLIS, result -> {
-            if (result.done() && MoveFigures.of(result.figures()).left() == 0) {
-                step = next;
+            if (result.done() && serves(shard) && asked.equals(port.runId(shard.primary()))) {
+                done.accept(MoveFigures.of(result.figures()));
             }
         });
     }

@@ -49,6 +49,9 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     /** Shards whose primary has just started. */
     final Set<String> unproven = new HashSet<>();
 
+    /** How often each node has started again. */
+    final Map<NodeId, Integer> restarts = new HashMap<>();
+
     /** What every agent tells. */
     Optional<DataReport> data = Optional.empty();
     /** Nodes that run a long script, with the slots that they said they owned before. */
@@ -134,7 +137,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public String runId(Node node) {
-        return "run of " + node.agent();
+        return "run of " + node.agent() + "'".repeat(restarts.getOrDefault(node.id(), 0));
     }
 
     @Override

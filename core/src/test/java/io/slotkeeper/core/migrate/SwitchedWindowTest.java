@@ -81,6 +81,25 @@ class SwitchedWindowTest {
                 .anyMatch(line -> line.contains("RestoreKeys") && line.contains(FakePort.COPIED.toString()));
     }
 
+    /** It has come back empty and finds nothing to delete; its replica has all the copies, and is about to take over. */
+    @Test
+    void whatASourceSaysThatHasRestartedClosesNoWindow() {
+        goUntilTaken();
+        while (port.pending.stream().noneMatch(order -> order.what().contains("PurgeSlots"))) {
+            port.step(random, 0);
+            migrator.attend();
+        }
+        port.restarts.put(port.state.map().shard("s1").orElseThrow().primary().id(), 1);
+        port.unproven.add("s1");
+        port.trace.clear();
+        go(600);
+        assertThat(port.trace).noneMatch(line -> line.contains("WindowsClosed"));
+
+        port.unproven.clear();
+        go(600);
+        assertThat(operation().state()).isEqualTo(OperationState.DONE);
+    }
+
     /** No election says so, and the keys of its other slots are there. */
     @ParameterizedTest(name = "by another leader: {0}")
     @ValueSource(booleans = {false, true})
