@@ -3,13 +3,17 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +60,49 @@ class DataLineageIT {
             assertThat(replica.lineage().orElseThrow().covers(back.lineage().orElseThrow()))
                     .isTrue();
         }
+    }
+
+    /** As in a cluster that was adopted: nothing in the restarted server says that Slotkeeper is in charge. */
+    @Test
+    void aPrimaryWithAPlainRedisConfHoldsBackCopiesFromItsFirstReportOn() {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
+            harness.awaitView(0, view -> true);
+            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+
+            assertThat(firstViewAfterRestart(harness).syncHeld()).isTrue();
+            assertThat(firstViewAfterRestart(harness).syncHeld())
+                    .as("with no order between")
+                    .isTrue();
+
+            harness.redis.server(0).kill9();
+            harness.order(0, new Order.Release(NodeConfig.DEFAULTS));
+            assertThat(firstViewAfterRestart(harness).syncHeld())
+                    .as("once handed back")
+                    .isFalse();
+
+            // An agent that has started with its node is no wiser than this one, until a leader speaks.
+            CommandReply configured = harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+            assertThat(configured.report().view().orElseThrow().syncHeld()).isTrue();
+            assertThat(harness.done(0, new Order.Report())
+                            .report()
+                            .view()
+                            .orElseThrow()
+                            .config()
+                            .syncDelaySeconds())
+                    .isEqualTo(999_999_999);
+        }
+    }
+
+    private static NodeView firstViewAfterRestart(AgentHarness harness) {
+        String former = harness.view(0).runId();
+        harness.restart(0);
+        String next = harness.awaitView(0, view -> !view.runId().equals(former)).runId();
+        return harness.heard(0).stream()
+                .flatMap(heard -> heard.report().view().stream())
+                .filter(view -> view.runId().equals(next))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -135,6 +135,14 @@ public record RedisServerOptions(
         return new RedisServerOptions(directory, endpoint, password, tls, persistent, guarded, extraLines);
     }
 
+    /** A copy with none of the settings that Slotkeeper wants: the server fails over, and feeds its replicas, by itself. */
+    public RedisServerOptions withRedisDefaults() {
+        return withSyncGuard(false)
+                .withLine("cluster-replica-no-failover no")
+                .withLine("cluster-allow-replica-migration yes")
+                .withLine("cluster-require-full-coverage yes");
+    }
+
     /** A copy with one more line for redis.conf. */
     public RedisServerOptions withLine(String line) {
         return new RedisServerOptions(

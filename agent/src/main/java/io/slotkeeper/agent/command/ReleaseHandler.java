@@ -29,6 +29,7 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
     @Override
     public Future<Outcome> handle(Order.Release order, Permit permit) {
         guardian.released();
+        settings.inCharge(false);
         // What the log does not hold, as passwords, only this agent remembers.
         return configure
                 .restore()

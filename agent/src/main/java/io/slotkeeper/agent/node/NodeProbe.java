@@ -65,6 +65,9 @@ public final class NodeProbe {
     /** It begins full copies whatever the delay is. */
     private boolean feedsAtOnce;
 
+    /** It could have overwritten its replicas when it was greeted, and has not been told to hold back since. */
+    private boolean mayNeedHold;
+
     private boolean sawOtherRun;
     private String knownRun = "";
     /** The process was a primary when it was first seen, soon after its start, and has copied no other data since. */
@@ -116,18 +119,27 @@ public final class NodeProbe {
         return !nodesReadAt.equals(clusterMark());
     }
 
-    /** A primary with slots whose process has just started, from whatever is on its disk: it must not overwrite its replicas unasked. */
-    boolean mayOverwriteReplicas() {
+    /**
+     * Whether the node is to be told now to hold back copies; then the view says at once that it does, so that nobody acts on its data before.
+     * That is so for a primary that has just started, unless it is none of Slotkeeper's business: its redis.conf need not say that.
+     */
+    boolean claimHold() {
+        if (!mayNeedHold || !(config.noFailover() || settings.isInCharge())) {
+            return false;
+        }
+        mayNeedHold = false;
+        boolean due = mayOverwriteReplicas();
+        syncHeld |= due;
+        return due;
+    }
+
+    /** A primary with slots whose process has just started, from whatever is on its disk. */
+    private boolean mayOverwriteReplicas() {
         boolean fresh = sawOtherRun || server.number("uptime_in_seconds", Long.MAX_VALUE) < FRESH_SECONDS;
         return fresh
                 && replication.isPrimary()
                 && (!syncHeld || feedsAtOnce)
                 && nodes.filter(n -> !n.myself().slots().isEmpty()).isPresent();
-    }
-
-    /** Whether the node leaves failover to Slotkeeper: else what it does is none of the agent's business. */
-    boolean leavesFailoverToUs() {
-        return config.noFailover();
     }
 
     /** Seen with Valkey 9.0 and 9.1. */
@@ -199,6 +211,9 @@ public final class NodeProbe {
             nodesReadAt = clusterMark();
             readConfig(replies.subList(4, 7));
         }
+        if (replies.size() >= Depth.CONNECT.requests) {
+            mayNeedHold = mayOverwriteReplicas();
+        }
         return dataWithoutSlots() ? ProbeOutcome.unusable(NodeProblem.DATA_WITHOUT_SLOTS, true) : ProbeOutcome.UP;
     }
 
@@ -235,6 +250,9 @@ public final class NodeProbe {
         settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
         config = NodeConfig.of(told);
         asRequired = NodeConfig.areAsRequired(told);
+        if (asRequired) {
+            settings.inCharge(true);
+        }
         // Any delay that nobody would choose to collect replicas counts, whoever set it; but that of a fence ends with
         // the fence.
         syncHeld = config.syncDelaySeconds() >= HELD_SECONDS && config.syncDelaySeconds() != NodeConfig.DELAY_OF_FENCED;

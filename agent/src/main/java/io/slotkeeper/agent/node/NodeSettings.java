@@ -40,6 +40,17 @@ public final class NodeSettings {
 
     private Optional<String> configuredRun = Optional.empty();
     private Optional<String> nodeTimeout = Optional.empty();
+    private boolean inCharge;
+
+    /** Whether a process of the node has had all that Slotkeeper needs, and the node was not handed back since. */
+    boolean isInCharge() {
+        return inCharge;
+    }
+
+    /** Such a process was seen, or the node is handed back. */
+    public void inCharge(boolean yes) {
+        inCharge = yes;
+    }
 
     /** The node timeout that counts while the node has a shorter one for some moments; empty otherwise. */
     public Optional<String> nodeTimeout() {
@@ -88,6 +99,7 @@ public final class NodeSettings {
     /** Former values are restored: there is nothing to remember any more. */
     public void forget() {
         former.clear();
+        inCharge = false;
         configuredRun = Optional.empty();
     }
 

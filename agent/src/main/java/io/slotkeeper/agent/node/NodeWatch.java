@@ -218,6 +218,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         answered = true;
         osProcess.answered();
         if (outcome.complete()) {
+            if (probe.claimHold()) {
+                syncGuard.hold();
+            }
             Optional<Long> digest = view.map(NodeView::viewDigest);
             view = probe.view();
             if (view.filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
@@ -321,9 +324,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             greeted = take(replies.subList(skip, replies.size())).complete();
             probe.introduction().ifPresent(osProcess::introduced);
             view.filter(fresh -> greeted).map(NodeView::runId).ifPresent(end::greeted);
-            if (greeted && probe.mayOverwriteReplicas() && probe.leavesFailoverToUs()) {
-                syncGuard.hold();
-            }
             return null;
         });
     }
