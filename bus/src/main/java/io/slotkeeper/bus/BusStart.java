@@ -87,8 +87,10 @@ final class BusStart {
                     .setAttribute(AddressNames.MEMBER_LINES, HostAddress.numeric(options.host()) + ":" + port);
             Joined joined = join(config);
             station.dial(() -> coordinators(seeds));
+            Reunion reunion = Reunion.begin(station, joined.member());
             return new HazelcastBus(joined.vertx(), station, membership, () -> {
                 seeds.end();
+                reunion.end();
                 return joined.leave().get().eventually(carrier::close);
             });
         } catch (RuntimeException | ExecutionException | InterruptedException e) {
@@ -98,7 +100,7 @@ final class BusStart {
     }
 
     /** A member, and how it leaves. */
-    private record Joined(Vertx vertx, Supplier<Future<Void>> leave) {}
+    private record Joined(Vertx vertx, HazelcastInstance member, Supplier<Future<Void>> leave) {}
 
     /**
      * Clusters that find each other again take nobody in until they are one, and Hazelcast gives a process up that comes just
@@ -131,7 +133,7 @@ final class BusStart {
                     .buildClustered());
             HazelcastInternals.endIdleWork(manager.getHazelcastInstance());
             membership.follow(manager.getHazelcastInstance());
-            return new Joined(vertx, vertx::close);
+            return new Joined(vertx, manager.getHazelcastInstance(), vertx::close);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IllegalStateException notTaken) {
                 throw notTaken;
@@ -145,7 +147,7 @@ final class BusStart {
         HazelcastInternals.endIdleWork(member);
         membership.follow(member);
         Vertx vertx = build(VertxConfiguration.ofCoordinator(options)).build();
-        return new Joined(vertx, () -> {
+        return new Joined(vertx, member, () -> {
             Promise<Void> left = Promise.promise();
             Thread leaving = new Thread(
                     () -> {

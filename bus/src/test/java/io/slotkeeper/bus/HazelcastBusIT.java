@@ -140,6 +140,22 @@ class HazelcastBusIT {
         }
     }
 
+    /** As one that was added later and then cut off: the oldest member does not look for it, and the one that it asks is not the oldest. */
+    @Test
+    void aCoordinatorThatIsApartJoinsThoseThatItHasALineTo() throws Exception {
+        int oldest = FreePorts.reserve();
+        int seed = FreePorts.reserve();
+        ClusterBus apart = await(HazelcastBus.start(options("c3", Role.COORDINATOR, FreePorts.reserve(), seed)));
+        ClusterBus first = await(HazelcastBus.start(options("c1", Role.COORDINATOR, oldest, oldest)));
+        ClusterBus second = await(HazelcastBus.start(options("c2", Role.COORDINATOR, seed, oldest)));
+        try {
+            awaitMembers(apart, "c1", "c2", "c3");
+            awaitMembers(first, "c1", "c2", "c3");
+        } finally {
+            await(Future.join(apart.close(), second.close(), first.close()));
+        }
+    }
+
     /** A coordinator that starts has its port for seconds before it answers there. */
     @Test
     void anAgentWaitsIdlyForACoordinatorThatDoesNotAnswerYet() throws Exception {

@@ -25,6 +25,11 @@ public final class AddressNames {
     public static final String LEADER_DELAY = "slotkeeper.internal.leader-delay";
     /** Coordinators tell each other here where their HTTP interface listens. Body: as of {@link #TOPOLOGY}. */
     public static final String HTTP = "slotkeeper.internal.http";
+    /**
+     * Coordinators tell each other here which members they are with. Body, with blanks between: the numbers of coordinators and of members,
+     * and {@code host:port} of the oldest member and of the sender.
+     */
+    public static final String COMPANY = "slotkeeper.internal.company";
     /** Member attribute: stable name of the member. */
     public static final String MEMBER_NAME = "slotkeeper.name";
     /** Member attribute: {@code agent} or {@code coordinator}. */
