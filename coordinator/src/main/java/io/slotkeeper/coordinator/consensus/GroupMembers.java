@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.consensus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
@@ -21,6 +22,7 @@ final class GroupMembers {
     private final Voter self;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
+    private final AtomicBoolean changing = new AtomicBoolean();
 
     /** @param self with the address where this coordinator is now */
     GroupMembers(RaftGroupId group, Voter self) {
@@ -58,17 +60,44 @@ final class GroupMembers {
     }
 
     /** Commits that a coordinator has no vote; blocks. */
-    synchronized void expel(RaftServer server, String id) {
-        requireNoRemnantOf(server, id);
-        change(server, without(server, id).toList());
+    void expel(RaftServer server, String id) {
+        exclusively(() -> {
+            if (id.equals(self.id())) {
+                // Ratis would commit it, and close this log for good.
+                leaveToNextLeader(server, id + " leads, and the next leader has to take its vote");
+            }
+            requireNoRemnantOf(server, id);
+            change(server, without(server, id).toList());
+        });
     }
 
     /** Commits that it has one, under this name and no other; blocks. */
-    synchronized void include(RaftServer server, Voter voter) {
-        requireNoRemnantOf(server, voter.id());
-        change(
-                server,
-                Stream.concat(without(server, voter.id()), Stream.of(voter)).toList());
+    void include(RaftServer server, Voter voter) {
+        exclusively(() -> {
+            requireNoRemnantOf(server, voter.id());
+            change(
+                    server,
+                    Stream.concat(without(server, voter.id()), Stream.of(voter)).toList());
+        });
+    }
+
+    /** A change lasts for as long as its newcomer answers without catching up; who asks again must not pile threads up behind it. */
+    private void exclusively(Runnable change) {
+        if (!changing.compareAndSet(false, true)) {
+            throw new IllegalStateException("another change of the group is under way");
+        }
+        try {
+            change.run();
+        } finally {
+            changing.set(false);
+        }
+    }
+
+    private void leaveToNextLeader(RaftServer server, String why) {
+        if (LeadershipTransfer.run(server, group).isEmpty()) {
+            LeadershipTransfer.resign(server, group);
+        }
+        throw new IllegalStateException(why);
     }
 
     /**
@@ -82,11 +111,8 @@ final class GroupMembers {
                     .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
                     .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
             if (remnant) {
-                if (LeadershipTransfer.run(server, group).isEmpty()) {
-                    LeadershipTransfer.resign(server, group);
-                }
-                throw new IllegalStateException(
-                        "an election has interrupted the last change, and the next leader has to end it");
+                leaveToNextLeader(
+                        server, "an election has interrupted the last change, and the next leader has to end it");
             }
         } catch (IOException e) {
             throw failed("cannot read who votes", e);

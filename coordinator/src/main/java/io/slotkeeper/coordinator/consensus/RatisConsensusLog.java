@@ -300,12 +300,13 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public CompletionStage<String> failed() {
-        return failure.thenApply(cause -> cause instanceof LaterReleaseException
-                ? cause.getMessage()
-                : "its Raft log in " + directory.storage() + " cannot be written any more ("
-                        + rootOf(cause).getMessage()
-                        + "), so it can neither vote nor decide. Make room there or repair the disk,"
-                        + " then start it again; a majority of the others goes on without it");
+        return failure.thenApply(
+                cause -> (cause instanceof LaterReleaseException || cause instanceof LogClosedException)
+                        ? cause.getMessage()
+                        : "its Raft log in " + directory.storage() + " cannot be written any more ("
+                                + rootOf(cause).getMessage()
+                                + "), so it can neither vote nor decide. Make room there or repair the disk,"
+                                + " then start it again; a majority of the others goes on without it");
     }
 
     private static Throwable rootOf(Throwable failure) {

@@ -216,8 +216,15 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
         if (!closing) {
-            failure.complete(new IOException("its server has stopped"));
+            failure.complete(new LogClosedException());
         }
+    }
+
+    /** All that is told when Ratis ends a leader's part in a group that has gone on without it. */
+    @Override
+    public void close() throws IOException {
+        notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
+        super.close();
     }
 
     /** Its server is about to be closed, which is no failure. */

@@ -42,22 +42,24 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
      * @throws IllegalStateException then: only another start helps
      */
     void claim(CompletableFuture<String> logFailed) {
-        Optional<String> failure = attempt(this::include);
-        while (failure.isPresent()) {
+        // After a crash in the middle, the vote of that name may be the lost one's still. Later it can only be this
+        // one's own.
+        insist(logFailed, now -> {
+            leaderOf(now);
+            if (isTaken(now)) {
+                ask(now, "expel");
+            }
+        });
+        insist(logFailed, now -> ask(now, "include"));
+    }
+
+    private void insist(CompletableFuture<String> logFailed, Consumer<Map<String, Introduction>> step) {
+        for (Optional<String> failure = attempt(step); failure.isPresent(); failure = attempt(step)) {
             if (logFailed.isDone()) {
                 throw new IllegalStateException("coordinator " + self.id() + " got no vote: " + logFailed.join());
             }
             pause.accept(failure.get());
-            failure = attempt(this::include);
         }
-    }
-
-    /** After a crash in the middle, the vote of that name may be the lost one's still. */
-    private void include(Map<String, Introduction> now) {
-        if (isTaken(now)) {
-            ask(now, "expel");
-        }
-        ask(now, "include");
     }
 
     /** Why it has failed, if it has. */
@@ -78,12 +80,16 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
                 .anyMatch(other -> other.names().getOrDefault(id, id).equals(self.name()));
     }
 
-    private void ask(Map<String, Introduction> now, String what) {
-        String leader = now.values().stream()
+    private static String leaderOf(Map<String, Introduction> now) {
+        return now.values().stream()
                 .map(Introduction::leader)
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the others have no leader"));
+    }
+
+    private void ask(Map<String, Introduction> now, String what) {
+        String leader = leaderOf(now);
         JsonObject body =
                 new JsonObject().put("id", self.id()).put("name", self.name()).put("address", self.address());
         try {

@@ -204,6 +204,19 @@ class RatisConsensusLogIT {
         }
     }
 
+    @Test
+    void aLeaderLeavesItsOwnVoteToTheNextOne() {
+        try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
+            String leader = group.awaitLeader();
+            RatisConsensusLog leading = group.running.get(leader);
+
+            assertThatThrownBy(() -> leading.expel(leader)).hasMessageContaining("the next leader");
+
+            assertThat(leading.voters()).hasSize(3);
+            assertThat(leading.failed().toCompletableFuture()).isNotDone();
+        }
+    }
+
     /** As a coordinator does that wants a vote. */
     private static void untilDone(LogGroup group, Consumer<RatisConsensusLog> change) {
         await().atMost(Duration.ofSeconds(30))

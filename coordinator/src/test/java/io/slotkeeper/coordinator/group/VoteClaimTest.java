@@ -52,6 +52,16 @@ class VoteClaimTest {
         assertThat(asked).containsExactly("include");
     }
 
+    /** The change that gives it was interrupted, and goes on under the next leader, which may be this very one. */
+    @Test
+    void nobodyGivesUpItsOwnVote() {
+        group.remove("c2");
+        leaderAnswers("expel", 0);
+        leaderAnswers("include", 1);
+        claim(() -> group.put("c2", SELF.address())).claim(new CompletableFuture<>());
+        assertThat(asked).containsExactly("include", "include");
+    }
+
     @Test
     void oneWhoseLogHasEndedAsksNoMore() {
         group.remove("c2");
