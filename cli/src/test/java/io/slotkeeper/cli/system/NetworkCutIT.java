@@ -72,6 +72,21 @@ class NetworkCutIT {
         }
     }
 
+    /** It still has its followers, so nobody would vote it out. */
+    @FaultTest
+    void aLeaderThatHearsNoAgentGivesWayToOneThatDoes(SystemCluster cluster) {
+        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
+            List<Host> agents =
+                    cluster.agents().names().stream().map(cluster::host).toList();
+            cluster.network().cutBetween(List.of(cluster.host(cluster.leader())), agents);
+            long fault = cluster.server(watch.primary("s1")).kill9();
+            watch.awaitHeirWritable("s1", fault);
+            watch.lossAllowed("s1", fault);
+            watch.judge();
+            assertThat(watch.elections("s1")).hasSize(1);
+        }
+    }
+
     private static void stays(SystemCluster cluster, FaultWatch watch, long fault) {
         Duration time = Duration.ofSeconds(3);
         Await.throughout(time, () -> assertThat(watch.elections("s1")).isEmpty());

@@ -87,6 +87,9 @@ public interface ConsensusLog {
      */
     Optional<String> handOver();
 
+    /** As {@link #handOver}, to that coordinator; another one may win the election all the same. */
+    Optional<String> handOverTo(String id);
+
     /**
      * Completes, with a sentence for the user, when the log cannot be written any more: this coordinator can then neither vote
      * nor commit, but may still count as the leader. It should be closed, so that the others go on without it.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -42,7 +43,12 @@ final class LeadershipTransfer {
 
     /** The new leader; empty when there was nothing to hand over, nobody to take it, or no time. */
     static Optional<String> run(RaftServer server, RaftGroupId group) {
-        return new LeadershipTransfer(server, group).handOver();
+        return run(server, group, id -> true);
+    }
+
+    /** The same among those with some ids. */
+    static Optional<String> run(RaftServer server, RaftGroupId group, Predicate<String> eligible) {
+        return new LeadershipTransfer(server, group).handOver(eligible);
     }
 
     /** Whether this leader and the followers that answered lately are a majority. */
@@ -56,8 +62,11 @@ final class LeadershipTransfer {
     static boolean hears(RaftServer server, RaftGroupId group, String other) {
         return followers(server, group).stream()
                 .filter(LeadershipTransfer::answers)
-                .anyMatch(follower ->
-                        Voter.idOf(follower.getId().getId().toStringUtf8()).equals(other));
+                .anyMatch(follower -> idOf(follower).equals(other));
+    }
+
+    private static String idOf(ServerRpcProto follower) {
+        return Voter.idOf(follower.getId().getId().toStringUtf8());
     }
 
     /** Of a leader; a follower has none. */
@@ -84,15 +93,15 @@ final class LeadershipTransfer {
         }
     }
 
-    private Optional<String> handOver() {
+    private Optional<String> handOver(Predicate<String> eligible) {
         long deadline = System.nanoTime() + WITHIN_NANOS;
         try {
-            if (heir().isEmpty()) {
+            if (heir(eligible).isEmpty()) {
                 return Optional.empty();
             }
             Optional<String> next = Optional.empty();
             while (next.isEmpty() && System.nanoTime() - deadline < 0) {
-                Optional<RaftPeerId> heir = heir();
+                Optional<RaftPeerId> heir = heir(eligible);
                 next = (heir.isPresent() && attempt(heir.get()) ? heir : successor())
                         .map(name -> Voter.idOf(name.toString()));
                 if (next.isEmpty()) {
@@ -132,10 +141,11 @@ final class LeadershipTransfer {
     }
 
     /** Whom to hand over to; empty on a follower. */
-    private Optional<RaftPeerId> heir() throws IOException {
+    private Optional<RaftPeerId> heir(Predicate<String> eligible) throws IOException {
         RoleInfoProto role = server.getDivision(group).getInfo().getRoleInfoProto();
         return role.getLeaderInfo().getFollowerInfoList().stream()
                 .filter(LeadershipTransfer::answers)
+                .filter(follower -> eligible.test(idOf(follower)))
                 .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));
     }

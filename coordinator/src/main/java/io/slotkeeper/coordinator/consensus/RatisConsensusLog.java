@@ -299,6 +299,11 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     @Override
+    public Optional<String> handOverTo(String id) {
+        return LeadershipTransfer.run(server, group, id::equals);
+    }
+
+    @Override
     public CompletionStage<String> failed() {
         return failure.thenApply(
                 cause -> (cause instanceof LaterReleaseException || cause instanceof LogClosedException)

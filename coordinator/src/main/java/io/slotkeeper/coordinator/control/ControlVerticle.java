@@ -69,6 +69,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private CommandSender commands;
     private NodeProber prober;
     private LeadershipCheck leadership;
+    private EarshotCheck earshot;
     private long nextRequest = 1;
     private long lastTickNanos;
     private long ticks;
@@ -91,10 +92,12 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         commands = new CommandSender(ports.lines(), this::step);
         prober = new NodeProber(vertx, this::step);
         leadership = new LeadershipCheck(ports.lines(), ports, this::later);
+        earshot = new EarshotCheck(ports);
         lastTickNanos = System.nanoTime();
         Rhythm.start(vertx, TICK_MILLIS, this::tick);
         ports.inbox().attach(context);
         leadership.serve();
+        earshot.serve();
         hear(AddressNames.REPORTS, message -> reported(AgentReport.decode(message)));
         hear(AddressNames.OUTSIDE, message -> step(new ControlEvent.OutsideTold(OutsideReport.decode(message))));
         hear(AddressNames.DATA, message -> step(new ControlEvent.DataTold(DataReport.decode(message))));
@@ -149,6 +152,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         if (++ticks % TICKS_PER_OBSERVATION == 0) {
             ClusterOverview overview = loop.overview(Clock.now());
             metrics.observe(overview);
+            earshot.observe(overview, leading);
             load.observe(overview, loop.state().history(), leading, ports.lines());
         }
     }

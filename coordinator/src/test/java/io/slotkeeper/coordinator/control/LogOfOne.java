@@ -21,6 +21,11 @@ interface LogOfOne extends ConsensusLog {
     }
 
     @Override
+    default Optional<String> handOverTo(String id) {
+        return Optional.empty();
+    }
+
+    @Override
     default void expel(String voter) {
         throw new UnsupportedOperationException("a group of one");
     }

@@ -68,6 +68,11 @@ public final class AddressNames {
         return "slotkeeper.internal.term." + coordinator;
     }
 
+    /** How many agents of the shards a coordinator hears. Body: any; reply: a number in decimal digits. The first release does not answer. */
+    public static String earshot(String coordinator) {
+        return "slotkeeper.internal.earshot." + coordinator;
+    }
+
     /**
      * Changes of the slot map that an agent is to publish on a channel of its node. Body: the frame as text; reply: empty. The first release
      * does not listen there.

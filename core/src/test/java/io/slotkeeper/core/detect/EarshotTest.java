@@ -1,0 +1,47 @@
+package io.slotkeeper.core.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class EarshotTest {
+    private static final int AGENTS = 6;
+
+    private final Earshot earshot = new Earshot();
+
+    @Test
+    void halfOfTheAgentsIsEnoughToStay() {
+        assertThat(Earshot.isPoor(3, AGENTS)).isFalse();
+        assertThat(Earshot.isPoor(2, AGENTS)).isTrue();
+        assertThat(Earshot.isPoor(0, 0)).isFalse();
+    }
+
+    @Test
+    void whoHearsMostLeadsOnceThatHasLasted() {
+        assertThat(heirs(Earshot.ROUNDS - 1, Map.of("c2", 6, "c3", 4))).isEmpty();
+        assertThat(heirs(2, Map.of("c2", 6, "c3", 4))).containsExactly("c2");
+    }
+
+    /** As when the agents are dead: the leadership would go round and round. */
+    @Test
+    void nobodyLeadsWhoHearsNoMajorityEither() {
+        assertThat(heirs(100, Map.of("c2", 3, "c3", 0))).isEmpty();
+    }
+
+    @Test
+    void aRoundWithoutAnAnswerBeginsTheCountAnew() {
+        heirs(Earshot.ROUNDS - 1, Map.of("c2", 6));
+        heirs(1, Map.of());
+        assertThat(heirs(Earshot.ROUNDS - 1, Map.of("c2", 6))).isEmpty();
+    }
+
+    private List<String> heirs(int rounds, Map<String, Integer> others) {
+        return IntStream.range(0, rounds)
+                .boxed()
+                .flatMap(round -> earshot.round(others, AGENTS).stream())
+                .toList();
+    }
+}
