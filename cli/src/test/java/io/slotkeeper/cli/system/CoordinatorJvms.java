@@ -126,6 +126,11 @@ final class CoordinatorJvms implements AutoCloseable {
         jvms.put(id, start(id, List.of()));
     }
 
+    /** Starts one that has ended again, with the group's present addresses and more words. */
+    void startAnew(String id, String... more) {
+        jvms.put(id, start(id, List.of(more)));
+    }
+
     /** One that has ended is not missed from now on. */
     void forget(String id) {
         jvms.remove(id).close();
@@ -150,7 +155,7 @@ final class CoordinatorJvms implements AutoCloseable {
                 "--raft-port=" + own.raft(),
                 "--bridge-port=" + own.bridge(),
                 "--seeds=" + seeds(),
-                "--peers=" + ports.keySet().stream().map(this::peer).collect(Collectors.joining(",")),
+                "--peers=" + peersOf(id),
                 "--data-dir=" + dataDir(id),
                 "--shards=" + options.shards(),
                 "--replicas=" + options.replicas()));
@@ -159,6 +164,15 @@ final class CoordinatorJvms implements AutoCloseable {
         }
         words.addAll(options.coordinatorFlags());
         return words;
+    }
+
+    /** An even number is refused; a group that has one for the moment is found by fewer too. */
+    private String peersOf(String id) {
+        List<String> listed = new ArrayList<>(ports.keySet());
+        if (listed.size() % 2 == 0) {
+            listed.remove(listed.get(0).equals(id) ? 1 : 0);
+        }
+        return listed.stream().map(this::peer).collect(Collectors.joining(","));
     }
 
     /** Where agents and coordinators look for others, as {@code --seeds} names it. */

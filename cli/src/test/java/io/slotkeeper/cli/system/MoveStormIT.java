@@ -85,6 +85,7 @@ class MoveStormIT {
             awaitState(cluster, order(cluster, pair), "done");
             storm.assertAllThere();
         }
+        storm.assertNoCopiesLeft();
     }
 
     /** It is refused when the operation has ended. */

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import io.slotkeeper.testkit.net.TestNetwork;
@@ -22,6 +23,7 @@ final class Storm implements AutoCloseable {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
     private static final String FAULTS = "slotkeeper.storm.faults";
     static final String APPEND_ONLY = "slotkeeper.storm.append-only";
+    private static final String PLAIN_CONF = "slotkeeper.storm.plain-conf";
     private static final String ATOMIC = "slotkeeper.storm.atomic";
     private static final String REPLICAS = "slotkeeper.storm.replicas";
     private static final String COORDINATORS = "slotkeeper.storm.coordinators";
@@ -47,23 +49,28 @@ final class Storm implements AutoCloseable {
 
     /** @param slots those that will move */
     Storm(String name, List<Integer> slots) {
+        this(name, SHARDS, Integer.getInteger(COORDINATORS, 1), slots);
+    }
+
+    /** Of another size. */
+    Storm(String name, int shards, int coordinators, List<Integer> slots) {
         assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
         this.slots = slots;
-        SystemOptions options = SystemOptions.of(name, SHARDS, Integer.getInteger(REPLICAS, 1));
-        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes()))
-                .withCoordinators(Integer.getInteger(COORDINATORS, 1))
+        SystemOptions options = SystemOptions.of(name, shards, Integer.getInteger(REPLICAS, 1));
+        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes(), coordinators))
+                .withCoordinators(coordinators)
                 .withAgentsApart()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
+                .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
         this.strikes = new Strikes(cluster, random);
         this.data = new SlotData(cluster.addresses());
         this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
     }
 
-    private static Places places(int nodes) {
+    private static Places places(int nodes, int group) {
         Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
-        Stream<String> coordinators =
-                IntStream.rangeClosed(1, Integer.getInteger(COORDINATORS, 1)).mapToObj(i -> "c" + i);
+        Stream<String> coordinators = IntStream.rangeClosed(1, group).mapToObj(i -> "c" + i);
         return Boolean.getBoolean(NETWORK)
                 ? Places.on(
                         TestNetwork.create(Stream.concat(coordinators, agents).toList()))
@@ -163,6 +170,22 @@ final class Storm implements AutoCloseable {
             assertThat(writes.differencesAt(primaries())).isEmpty();
         });
         System.out.println("all there, with " + writes);
+    }
+
+    /** The next move to their shard would take them for keys that were moved by hand. */
+    void assertNoCopiesLeft() {
+        Await.asserted(SystemCluster.SOON, () -> {
+            for (String shard : cluster.shards()) {
+                JsonNode owned = cluster.shard(shard);
+                try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
+                    assertThat(slots)
+                            .as("slots of others with keys at %s", shard)
+                            .filteredOn(slot -> !ClusterByRest.inSlots(owned, slot))
+                            .allMatch(slot -> primary.command("CLUSTER", "COUNTKEYSINSLOT", slot.toString())
+                                    .equals(0L));
+                }
+            }
+        });
     }
 
     private List<HostAndPort> primaries() {

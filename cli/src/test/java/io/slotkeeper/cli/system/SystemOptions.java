@@ -20,6 +20,7 @@ final class SystemOptions implements Cloneable {
     private Optional<Certificates> tls = Optional.empty();
     private boolean overSockets;
     private boolean appendOnly;
+    private boolean plainConf;
     private int coordinators = 1;
     private Places places = Places.LOOPBACK;
     private boolean agentsApart;
@@ -74,6 +75,11 @@ final class SystemOptions implements Cloneable {
     /** Whether the nodes keep append-only files. */
     SystemOptions withAppendOnly(boolean yes) {
         return with(copy -> copy.appendOnly = yes);
+    }
+
+    /** Whether redis.conf has Redis' defaults and none of Slotkeeper's settings, as that of a cluster that was adopted. */
+    SystemOptions withPlainConf(boolean yes) {
+        return with(copy -> copy.plainConf = yes);
     }
 
     /** Agents talk to their nodes over unix sockets. */
@@ -188,7 +194,8 @@ final class SystemOptions implements Cloneable {
                     .map(defaults::withHost)
                     .orElse(defaults)
                     .withPersistence(appendOnly || defaults.persistent());
-            RedisServerOptions encrypted = tls.map(options::withTls).orElse(options);
+            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options;
+            RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;
         };
