@@ -19,7 +19,9 @@ final class SyncGuard {
 
     void hold() {
         LOG.warn(
-                "The node at {} has just started as a primary; it feeds no replica until the coordinator has compared their data",
+                "The node at {} has just started as a primary; it feeds no replica until the coordinator has compared their data."
+                        + " With repl-diskless-sync yes and repl-diskless-sync-delay 999999999 in its redis.conf that would not"
+                        + " depend on this agent",
                 address);
         node.run(List.of(
                         NodeRequests.configSet(NodeSettings.SYNC_DELAY, NodeSettings.NO_SYNC),

@@ -36,15 +36,25 @@ public final class Import {
     /** The cut-over begins when changes arrive within this time. */
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** A slot of the source that is on its way has its new owner by then, unless its move is stuck. */
+    private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** So long a cut-over waits for somebody who says which servers the source has. */
+    private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
     private final ImportOptions options;
     private final RestoreTarget target;
     private final ImportMark mark;
+    private final SourceFinder finder;
     private final AtomicLong keys = new AtomicLong();
     private final AtomicBoolean wanted = new AtomicBoolean();
     private Lag lag = new Lag();
     private Crew crew;
     private LossWatch watch;
     private long pauseNanos;
+    private Optional<Doubt> doubt = Optional.empty();
+
+    /** Why nobody can tell which servers the source has, and since when. */
+    private record Doubt(IOException cause, long sinceNanos) {}
 
     /**
      * What has come of it.
@@ -59,6 +69,7 @@ public final class Import {
         this.options = options;
         this.target = target;
         this.mark = new ImportMark(target, options.address());
+        this.finder = new SourceFinder(options);
     }
 
     /** Asks for the cut-over, as soon as all is there. On any thread. */
@@ -75,7 +86,7 @@ public final class Import {
     public Result run(boolean resume) {
         boolean begun = false;
         try {
-            List<SourceNode> nodes = new SourceFinder(options).find();
+            List<SourceNode> nodes = finder.find();
             requireOther(nodes);
             boolean rest = prepare(resume);
             // Not before a fence that was left is lifted: nobody could finish a move behind it.
@@ -85,7 +96,7 @@ public final class Import {
             try (LossWatch first = new LossWatch(target)) {
                 watch = first;
                 start(nodes, rest);
-                return follow();
+                return followWhoeverServes();
             }
         } catch (IOException e) {
             throw new CommandFailure(
@@ -138,13 +149,21 @@ public final class Import {
                     + " the source does not have are deleted then, whoever wrote them");
         }
         if (!rest.get().fence().isEmpty()) {
-            try (SourceFence fence = SourceFence.of(rest.get().fence(), options.access())) {
-                fence.lift();
-            }
-            options.listener().accept("That import ended during its cut-over: " + source + " accepts writes again.");
+            options.listener().accept("That import ended during its cut-over: " + lift(rest.get()) + ".");
         }
         options.listener().accept("An import of " + source + " has ended in the middle: all is copied again.");
         return true;
+    }
+
+    /** A server that is gone for good must not stand in the way: its successor has never been fenced. */
+    private String lift(ImportMark.Rest rest) {
+        try (SourceFence fence = SourceFence.of(rest.fence(), options.access())) {
+            fence.lift();
+            return rest.source() + " accepts writes again";
+        } catch (IOException e) {
+            return "not every server could be told to accept writes again (" + e.getMessage()
+                    + "); one that still runs needs CONFIG SET min-replicas-to-write 0";
+        }
     }
 
     private void start(List<SourceNode> nodes, boolean rest) throws IOException, InterruptedException {
@@ -159,6 +178,25 @@ public final class Import {
                 crew.close();
             } catch (IOException e) {
                 options.listener().accept("What had to wait cannot be closed: " + e.getMessage() + ".");
+            }
+        }
+    }
+
+    /** A server that cannot be followed any more may have a successor, or its slots another owner. */
+    private Result followWhoeverServes() throws IOException, InterruptedException {
+        while (true) {
+            try {
+                return follow();
+            } catch (IOException e) {
+                long since = System.nanoTime();
+                while (!turnToSuccessors()) {
+                    if (!(e instanceof SourceReader.MovedException) || System.nanoTime() - since > MOVE_NANOS) {
+                        throw e;
+                    }
+                    mark.write();
+                    // Only another look shows whether the slot has arrived.
+                    TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+                }
             }
         }
     }
@@ -198,23 +236,48 @@ public final class Import {
     }
 
     private void beat() throws IOException, InterruptedException {
-        if (!isSourceSame()) {
-            options.listener().accept("The source has other primaries, or other slots: all is copied again.");
-            List<SourceNode> now = new SourceFinder(options).find();
-            end();
-            start(now, true);
-        }
+        turnToSuccessors();
         requireNothingLost();
         mark.write();
         crew.tick();
     }
 
-    /** One that does not answer now may come back. */
-    private boolean isSourceSame() {
+    /** @return whether the source has other primaries, or other slots, than those that were followed */
+    private boolean turnToSuccessors() throws IOException, InterruptedException {
+        Optional<List<SourceNode>> others = source().filter(now -> !now.equals(crew.nodes()));
+        if (others.isPresent()) {
+            options.listener().accept("The source has other primaries, or other slots: all is copied again.");
+            end();
+            start(others.get(), true);
+        }
+        return others.isPresent();
+    }
+
+    /** Empty while nobody can tell. */
+    private Optional<List<SourceNode>> source() {
         try {
-            return new SourceFinder(options).find().equals(crew.nodes());
+            List<SourceNode> now = finder.find();
+            doubt = Optional.empty();
+            return Optional.of(now);
         } catch (IOException e) {
-            return true;
+            doubt = Optional.of(new Doubt(e, doubt.map(Doubt::sinceNanos).orElseGet(System::nanoTime)));
+            return Optional.empty();
+        }
+    }
+
+    /** Writes may pass by the servers that are followed, unless somebody says that they are the source's. */
+    private boolean isSourceSame() {
+        return source().filter(crew.nodes()::equals).isPresent();
+    }
+
+    /** Ends the import when the doubt lasts, or when one of the servers has said why. */
+    private void bear(Doubt lasting) throws IOException, InterruptedException {
+        crew.requireInCharge();
+        if (System.nanoTime() - lasting.sinceNanos() > DOUBT_NANOS) {
+            throw new IOException(
+                    "nobody says which servers the source has now ("
+                            + lasting.cause().getMessage() + ")",
+                    lasting.cause());
         }
     }
 
@@ -232,7 +295,10 @@ public final class Import {
 
     private Optional<Result> cutOverNow() throws IOException, InterruptedException {
         // What is looked at during the pause is quicker when it was just looked at.
-        if (!requireNothingLost()) {
+        if (!requireNothingLost() || !isSourceSame()) {
+            if (doubt.isPresent()) {
+                bear(doubt.get());
+            }
             return Optional.empty();
         }
         try (SourceFence fence = options.managed().writersStopped()

@@ -5,6 +5,7 @@ import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardNode;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,11 +117,23 @@ final class SourceFence implements Closeable {
         return state == State.KEPT;
     }
 
-    /** They accept writes again. */
+    /**
+     * They accept writes again.
+     *
+     * @throws IOException if one cannot be told; the others have been
+     */
     synchronized void lift() throws IOException {
         state = State.OPEN;
+        List<IOException> failures = new ArrayList<>();
         for (Map.Entry<ShardNode, String> node : before.entrySet()) {
-            set(node.getKey(), node.getValue());
+            try {
+                set(node.getKey(), node.getValue());
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
         }
     }
 

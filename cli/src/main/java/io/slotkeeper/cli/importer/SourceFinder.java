@@ -10,23 +10,65 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Finds the servers behind an address that take writes: a single one, the primary of a Sentinel group, or all primaries of a cluster. */
-record SourceFinder(ImportOptions options) {
+/**
+ * Finds the servers behind an address that take writes: a single one, the primary of a Sentinel group, or all primaries of a cluster. It remembers who
+ * else can tell, since the one that was named may fail, or leave. Used by one thread.
+ */
+final class SourceFinder {
+    private final ImportOptions options;
+    /** Nodes of the cluster, or Sentinels of the group; those that have failed come last. */
+    private final Set<ShardNode> informants = new LinkedHashSet<>();
+    /** Slots that a cluster is known to serve. */
+    private SlotSet served = SlotSet.empty();
+
+    SourceFinder(ImportOptions options) {
+        this.options = options;
+        informants.add(node(options.address().host(), options.address().port()));
+    }
+
     /**
-     * Asks the address for them.
+     * Asks for them.
      *
-     * @throws IOException if it cannot be reached, or says of itself what no source can be
+     * @throws IOException if nobody can be reached, or says what no source can be
      */
     List<SourceNode> find() throws IOException {
-        ShardNode named = node(options.address().host(), options.address().port());
+        List<SourceNode> nodes = askAnybody();
+        for (SourceNode node : nodes) {
+            check(node);
+        }
+        return nodes;
+    }
+
+    private List<SourceNode> askAnybody() throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (ShardNode informant : List.copyOf(informants)) {
+            try {
+                return ask(informant);
+            } catch (IOException e) {
+                failures.add(e);
+                informants.remove(informant);
+                informants.add(informant);
+            }
+        }
+        throw failures.get(0);
+    }
+
+    private List<SourceNode> ask(ShardNode named) throws IOException {
         try (NodeLink link = NodeLink.open(named, options.access())) {
             return switch (mode(link.require("INFO", "server"))) {
                 case "sentinel" -> List.of(single(group(link)));
                 case "cluster" -> cluster(link);
-                default -> List.of(single(named));
+                default -> {
+                    if (informants.size() > 1) {
+                        throw new IOException(named + " does not belong to the source any more");
+                    }
+                    yield List.of(single(named));
+                }
             };
         } catch (IOException e) {
             if (options.access().login().password().isEmpty()) {
@@ -60,16 +102,19 @@ record SourceFinder(ImportOptions options) {
         return new ShardNode("", host, port);
     }
 
-    private SourceNode single(ShardNode address) throws IOException {
-        try (NodeLink link = NodeLink.open(address, options.access())) {
+    private static SourceNode single(ShardNode address) {
+        return new SourceNode(address, SlotSet.all(), false);
+    }
+
+    private void check(SourceNode node) throws IOException {
+        try (NodeLink link = NodeLink.open(node.address(), options.access())) {
             Answer replication = link.require("INFO", "replication");
             if (replication.info("role").equals("slave")) {
-                throw new IOException(address + " is a replica: name its primary, " + replication.info("master_host")
-                        + ":" + replication.info("master_port"));
+                throw new IOException(node.address() + " is a replica: name its primary, "
+                        + replication.info("master_host") + ":" + replication.info("master_port"));
             }
             checkDatabases(link);
         }
-        return new SourceNode(address, SlotSet.all(), false);
     }
 
     /** Complains of keys in a database that nobody has thought of. Valkey 9 has several in a cluster too. */
@@ -91,6 +136,12 @@ record SourceFinder(ImportOptions options) {
             throw new IOException(sentinel.node() + " watches "
                     + (names.isEmpty() ? "nothing" : String.join(", ", names)) + ": say which by --sentinel-name");
         }
+        for (Answer other : sentinel.ask("SENTINEL", "SENTINELS", name).elements()) {
+            // Name, ip and port come first, each behind its label.
+            List<Answer> fields = other.elements();
+            informants.add(
+                    node(fields.get(3).text(), Integer.parseInt(fields.get(5).text())));
+        }
         List<Answer> address =
                 sentinel.require("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name).elements();
         return node(address.get(0).text(), Integer.parseInt(address.get(1).text()));
@@ -98,27 +149,47 @@ record SourceFinder(ImportOptions options) {
 
     private List<SourceNode> cluster(NodeLink link) throws IOException {
         Map<ShardNode, SlotSet> owners = new LinkedHashMap<>();
+        Set<ShardNode> all = new LinkedHashSet<>();
         for (Answer range : link.require("CLUSTER", "SLOTS").elements()) {
             List<Answer> parts = range.elements();
-            List<Answer> primary = parts.get(2).elements();
-            // A server that does not know its own name for others leaves it out.
-            String host =
-                    primary.get(0).text().isEmpty() || primary.get(0).text().equals("?")
-                            ? link.node().host()
-                            : primary.get(0).text();
-            ShardNode owner = new ShardNode(
-                    primary.get(2).text(), host, (int) primary.get(1).integer());
             SlotSet slots = SlotSet.of(new SlotRange(
                     (int) parts.get(0).integer(), (int) parts.get(1).integer()));
-            owners.merge(owner, slots, SlotSet::union);
+            owners.merge(listed(parts.get(2), link), slots, SlotSet::union);
+            parts.stream()
+                    .skip(2)
+                    .map(each -> listed(each, link))
+                    .forEach(each -> all.add(node(each.host(), each.port())));
         }
-        for (ShardNode owner : owners.keySet()) {
-            try (NodeLink primary = NodeLink.open(owner, options.access())) {
-                checkDatabases(primary);
-            }
-        }
+        requireServed(link.node(), owners.values().stream().reduce(SlotSet.empty(), SlotSet::union));
+        informants.addAll(all);
         return owners.entrySet().stream()
                 .map(owner -> new SourceNode(owner.getKey(), owner.getValue(), true))
                 .toList();
+    }
+
+    private static ShardNode listed(Answer entry, NodeLink teller) {
+        List<Answer> fields = entry.elements();
+        String host = fields.get(0).text();
+        // A server that does not know its own name for others leaves it out.
+        return new ShardNode(
+                fields.get(2).text(),
+                (host.isEmpty() || host.equals("?")) ? teller.node().host() : host,
+                (int) fields.get(1).integer());
+    }
+
+    /** A node that has left its cluster, or has forgotten a primary, would have an import end well without the keys. */
+    private void requireServed(ShardNode teller, SlotSet slots) throws IOException {
+        if (slots.isEmpty()) {
+            throw new IOException(teller + " knows no node that has slots: name one that belongs to the cluster");
+        }
+        if (!slots.containsAll(served)) {
+            throw new IOException(teller + " knows no owner of the slots " + served.minus(slots) + " any more");
+        }
+        if (served.isEmpty() && !slots.equals(SlotSet.all())) {
+            options.listener()
+                    .accept(teller + " knows no owner of the slots "
+                            + SlotSet.all().minus(slots) + ": no keys of them are imported.");
+        }
+        served = slots;
     }
 }

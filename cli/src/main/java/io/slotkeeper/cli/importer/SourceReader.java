@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads from one server of the source what its keys hold now. A connection that breaks is opened again. Used by one thread. */
@@ -193,6 +194,16 @@ final class SourceReader implements Closeable {
     /** Asks the server something over the connection for database 0. */
     Answer ask(String... words) throws IOException, InterruptedException {
         return patiently(() -> link(0).ask(words));
+    }
+
+    /** The same without patience; empty when it does not answer now. */
+    Optional<Answer> askOnce(String... words) {
+        try {
+            return Optional.of(link(0).ask(words));
+        } catch (IOException e) {
+            close();
+            return Optional.empty();
+        }
     }
 
     private NodeLink link(int database) throws IOException {

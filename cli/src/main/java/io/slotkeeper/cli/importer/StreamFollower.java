@@ -170,8 +170,13 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public Checkpoint checkpoint() throws IOException, InterruptedException {
-        Answer replication = control.ask("INFO", "replication");
+    public Checkpoint checkpoint() {
+        Optional<Answer> told = control.askOnce("INFO", "replication");
+        if (told.isEmpty()) {
+            // Who asks has to look for a successor meanwhile.
+            return () -> Checkpoint.State.STALE;
+        }
+        Answer replication = told.get();
         ReplicationFeed asked = feed;
         boolean followed = asked.follows(replication.info("master_replid"));
         long end = replication.number("master_repl_offset");

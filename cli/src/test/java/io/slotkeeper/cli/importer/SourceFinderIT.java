@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.HostAndPort;
 
 /** One node's address stands for its whole cluster, whichever server it is. */
 class SourceFinderIT {
@@ -37,6 +38,22 @@ class SourceFinderIT {
         }
     }
 
+    /** It would say that there is nothing to follow, and nothing to fence. */
+    @Test
+    void aNodeThatHasLeftItsClusterIsNotBelieved() throws IOException {
+        try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 1, 1, NODE_TIMEOUT);
+                RedisProbe replica = new RedisProbe(cluster.addresses().get(1))) {
+            SourceFinder finder = finder(cluster.addresses().get(1));
+            List<SourceNode> before = finder.find();
+
+            replica.command("CLUSTER", "RESET", "HARD");
+
+            assertThat(finder.find()).isEqualTo(before).hasSize(1);
+            assertThatThrownBy(finder(cluster.addresses().get(1))::find)
+                    .hasMessageContaining("knows no node that has slots");
+        }
+    }
+
     @Test
     void keysInAnotherDatabaseOfAClusterAreNotLeftBehindUnasked() {
         Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
@@ -52,14 +69,17 @@ class SourceFinderIT {
     }
 
     private List<SourceNode> find(NativeCluster cluster) throws IOException {
+        return finder(cluster.addresses().get(0)).find();
+    }
+
+    private SourceFinder finder(HostAndPort named) {
         return new SourceFinder(new ImportOptions(
-                        SourceAddress.parse(cluster.addresses().get(0).toString()),
-                        HalfMoved.ACCESS,
-                        Databases.parse(List.of()),
-                        Optional.empty(),
-                        new ImportOptions.Managed(false, false),
-                        spool,
-                        news -> {}))
-                .find();
+                SourceAddress.parse(named.toString()),
+                HalfMoved.ACCESS,
+                Databases.parse(List.of()),
+                Optional.empty(),
+                new ImportOptions.Managed(false, false),
+                spool,
+                news -> {}));
     }
 }

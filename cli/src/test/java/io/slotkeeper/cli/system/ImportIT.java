@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.cli.HalfMoved;
 import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -200,6 +201,40 @@ class ImportIT {
                     .as(importing.output())
                     .isZero();
             assertThat(client.get("late")).isEqualTo("v");
+        }
+    }
+
+    @Test
+    void aClusterIsFollowedOnWhenTheNodeThatWasNamedIsGoneForGood(SystemCluster cluster) {
+        try (NativeCluster other = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofSeconds(15));
+                RedisProbe heir = new RedisProbe(other.addresses().get(1))) {
+            RedisServer named = other.servers().get(0);
+            // It lists no replica that has yet to take a write.
+            try (RedisProbe primary = new RedisProbe(named.address())) {
+                primary.command("SET", "early", "v");
+                Await.asserted(SystemCluster.SOON, () -> assertThat(
+                                (List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
+                        .hasSize(4));
+            }
+            List<String> words = List.of(
+                    "import",
+                    "redis://" + named.address(),
+                    "--coordinator=" + cluster.rest().base());
+            try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                    RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+
+                named.kill9();
+                heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
+                Await.asserted(SystemCluster.SOON, () -> heir.command("SET", "late", "v"));
+                importing.enter();
+
+                assertThat(importing.awaitExit(SystemCluster.SOON))
+                        .as(importing.output())
+                        .isZero();
+                assertThat(List.of("early", "late")).map(key -> client.get(key)).containsOnly("v");
+                assertThat(heir.config("min-replicas-to-write")).isEqualTo("255");
+            }
         }
     }
 
