@@ -114,6 +114,21 @@ final class SourceFinder {
                         + replication.info("master_host") + ":" + replication.info("master_port"));
             }
             checkDatabases(link);
+            if (node.clustered()) {
+                checkSlots(node, link);
+            }
+        }
+    }
+
+    /** Other nodes hear of a move seconds later, and keys of a slot are taken from its owner alone. */
+    private static void checkSlots(SourceNode node, NodeLink link) throws IOException {
+        SlotSet own = primaries(link.require("CLUSTER", "SLOTS").elements(), link).stream()
+                .filter(each -> each.address().id().equals(node.address().id()))
+                .map(SourceNode::slots)
+                .reduce(SlotSet.empty(), SlotSet::union);
+        if (!own.equals(node.slots())) {
+            throw new IOException("the nodes disagree about the slots of " + node.address()
+                    + ": wait until redis-cli --cluster check is clean");
         }
     }
 
@@ -148,20 +163,24 @@ final class SourceFinder {
     }
 
     private List<SourceNode> cluster(NodeLink link) throws IOException {
+        List<Answer> ranges = link.require("CLUSTER", "SLOTS").elements();
+        List<SourceNode> primaries = primaries(ranges, link);
+        requireServed(link.node(), primaries.stream().map(SourceNode::slots).reduce(SlotSet.empty(), SlotSet::union));
+        ranges.stream()
+                .flatMap(range -> range.elements().stream().skip(2))
+                .map(entry -> listed(entry, link))
+                .forEach(each -> informants.add(node(each.host(), each.port())));
+        return primaries;
+    }
+
+    private static List<SourceNode> primaries(List<Answer> ranges, NodeLink teller) {
         Map<ShardNode, SlotSet> owners = new LinkedHashMap<>();
-        Set<ShardNode> all = new LinkedHashSet<>();
-        for (Answer range : link.require("CLUSTER", "SLOTS").elements()) {
+        for (Answer range : ranges) {
             List<Answer> parts = range.elements();
             SlotSet slots = SlotSet.of(new SlotRange(
                     (int) parts.get(0).integer(), (int) parts.get(1).integer()));
-            owners.merge(listed(parts.get(2), link), slots, SlotSet::union);
-            parts.stream()
-                    .skip(2)
-                    .map(each -> listed(each, link))
-                    .forEach(each -> all.add(node(each.host(), each.port())));
+            owners.merge(listed(parts.get(2), teller), slots, SlotSet::union);
         }
-        requireServed(link.node(), owners.values().stream().reduce(SlotSet.empty(), SlotSet::union));
-        informants.addAll(all);
         return owners.entrySet().stream()
                 .map(owner -> new SourceNode(owner.getKey(), owner.getValue(), true))
                 .toList();

@@ -54,6 +54,20 @@ class SourceFinderIT {
         }
     }
 
+    /** Should it hear of it in time, it says that nobody has the slot. */
+    @Test
+    void aNodeThatHasNotHeardOfAChangeIsNotBelieved() throws IOException {
+        try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 2, 0, NODE_TIMEOUT);
+                RedisProbe last = new RedisProbe(cluster.addresses().get(1))) {
+            SourceFinder finder = finder(cluster.addresses().get(0));
+            finder.find();
+
+            last.command("CLUSTER", "DELSLOTS", "16383");
+
+            assertThatThrownBy(finder::find).hasMessageMatching(".*(disagree about the slots|no owner of the slots).*");
+        }
+    }
+
     @Test
     void keysInAnotherDatabaseOfAClusterAreNotLeftBehindUnasked() {
         Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
