@@ -65,8 +65,8 @@ class DataLineageIT {
     /** As in a cluster that was adopted: nothing in the restarted server says that Slotkeeper is in charge. */
     @Test
     void aPrimaryWithAPlainRedisConfHoldsBackCopiesFromItsFirstReportOn() {
-        try (AgentHarness harness = AgentHarness.of(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
-            harness.awaitView(0, view -> true);
+        try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
+            startWithoutLease(harness);
             harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
             harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
 
@@ -92,6 +92,26 @@ class DataLineageIT {
                             .syncDelaySeconds())
                     .isEqualTo(999_999_999);
         }
+    }
+
+    /** In a pause no leader sets anything. */
+    @Test
+    void aLeaseSaysAsWellThatSlotkeeperIsInCharge() {
+        try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
+            startWithoutLease(harness);
+            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+            assertThat(firstViewAfterRestart(harness).syncHeld()).isFalse();
+
+            harness.granting = true;
+
+            harness.awaitView(0, view -> view.config().syncDelaySeconds() == 999_999_999);
+        }
+    }
+
+    private static void startWithoutLease(AgentHarness harness) {
+        harness.granting = false;
+        harness.startAgent(harness.options(0));
+        harness.awaitView(0, view -> true);
     }
 
     private static NodeView firstViewAfterRestart(AgentHarness harness) {

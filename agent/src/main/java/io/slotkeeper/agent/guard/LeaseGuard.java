@@ -150,6 +150,7 @@ public final class LeaseGuard implements Guardian {
             boolean ofFormerGroup = Rank.era(grant.term()) < Rank.era(obeyed);
             if (!ofFormerGroup && grant.sentNanos() > releasedNanos) {
                 obeyed(grant.term());
+                settings.inCharge(true);
                 step(new LeaseEvent.Granted(grant));
             }
         } catch (MalformedEncodingException e) {

@@ -42,12 +42,12 @@ public final class NodeSettings {
     private Optional<String> nodeTimeout = Optional.empty();
     private boolean inCharge;
 
-    /** Whether a process of the node has had all that Slotkeeper needs, and the node was not handed back since. */
+    /** Whether a process of the node has had a lease, or all settings that Slotkeeper needs, and the node was not handed back since. */
     boolean isInCharge() {
         return inCharge;
     }
 
-    /** Such a process was seen, or the node is handed back. */
+    /** That is so, or the node is handed back. */
     public void inCharge(boolean yes) {
         inCharge = yes;
     }
