@@ -86,6 +86,9 @@ class GroupStormIT {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             CommandResult result = cluster.cli(words);
+            if (result.err().contains("start it again, then add it")) {
+                cluster.coordinator(id).kill9();
+            }
             assertThat(result.code()).as(result.toString()).isZero();
         });
     }
