@@ -67,6 +67,8 @@ public final class NodeProbe {
 
     /** It could have overwritten its replicas when it was greeted, and has not been told to hold back since. */
     private boolean mayNeedHold;
+    /** It is being told. */
+    private boolean holding;
 
     private boolean sawOtherRun;
     private String knownRun = "";
@@ -128,9 +130,14 @@ public final class NodeProbe {
             return false;
         }
         mayNeedHold = false;
-        boolean due = mayOverwriteReplicas();
-        syncHeld |= due;
-        return due;
+        holding = mayOverwriteReplicas();
+        return holding;
+    }
+
+    /** The node has answered that, or is lost; questions that were asked before it have been answered too. */
+    void holdEnded() {
+        syncHeld |= holding;
+        holding = false;
     }
 
     /** A primary with slots whose process has just started, from whatever is on its disk. */
@@ -321,7 +328,7 @@ public final class NodeProbe {
                 all.looseEnds(),
                 cluster.text("cluster_state").equals("ok"),
                 fenced,
-                syncHeld,
+                syncHeld || holding,
                 settings.isConfigured(server.text("run_id")) && asRequired,
                 config,
                 new Redundancy(settings.requiredReplicas(), replication.replicasInTime()),

@@ -219,7 +219,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         osProcess.answered();
         if (outcome.complete()) {
             if (probe.claimHold()) {
-                syncGuard.hold();
+                syncGuard.hold().onComplete(answered -> probe.holdEnded());
             }
             Optional<Long> digest = view.map(NodeView::viewDigest);
             view = probe.view();

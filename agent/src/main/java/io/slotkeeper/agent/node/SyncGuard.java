@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.vertx.core.Future;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,13 +18,13 @@ final class SyncGuard {
         this.address = address;
     }
 
-    void hold() {
+    Future<?> hold() {
         LOG.warn(
                 "The node at {} has just started as a primary; it feeds no replica until the coordinator has compared their data."
                         + " With repl-diskless-sync yes and repl-diskless-sync-delay 999999999 in its redis.conf that would not"
                         + " depend on this agent",
                 address);
-        node.run(List.of(
+        return node.run(List.of(
                         NodeRequests.configSet(NodeSettings.SYNC_DELAY, NodeSettings.NO_SYNC),
                         NodeRequests.configSet("repl-diskless-sync", "yes"),
                         NodeRequests.configSet(NodeSettings.SYNC_AT_ONCE, "0")))
