@@ -35,26 +35,20 @@ public final class Import {
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The cut-over begins when changes arrive within this time. */
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     /** A slot of the source that is on its way has its new owner by then, unless its move is stuck. */
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** So long a cut-over waits for somebody who says which servers the source has. */
-    private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final ImportOptions options;
     private final RestoreTarget target;
     private final ImportMark mark;
     private final SourceFinder finder;
+    private final SourceWatch source;
     private final AtomicLong keys = new AtomicLong();
     private final AtomicBoolean wanted = new AtomicBoolean();
     private Lag lag = new Lag();
     private Crew crew;
     private LossWatch watch;
     private long pauseNanos;
-    private Optional<Doubt> doubt = Optional.empty();
-
-    /** Why nobody can tell which servers the source has, and since when. */
-    private record Doubt(IOException cause, long sinceNanos) {}
 
     /**
      * What has come of it.
@@ -70,6 +64,7 @@ public final class Import {
         this.target = target;
         this.mark = new ImportMark(target, options.address());
         this.finder = new SourceFinder(options);
+        this.source = new SourceWatch(finder);
     }
 
     /** Asks for the cut-over, as soon as all is there. On any thread. */
@@ -142,16 +137,16 @@ public final class Import {
             }
             return false;
         }
-        String source = rest.get().source();
+        String former = rest.get().source();
         if (!resume) {
-            throw new IOException("an import of " + source
+            throw new IOException("an import of " + former
                     + " has ended in the middle, and the cluster holds a part of its keys. Go on with --resume: keys that"
                     + " the source does not have are deleted then, whoever wrote them");
         }
         if (!rest.get().fence().isEmpty()) {
             options.listener().accept("That import ended during its cut-over: " + lift(rest.get()) + ".");
         }
-        options.listener().accept("An import of " + source + " has ended in the middle: all is copied again.");
+        options.listener().accept("An import of " + former + " has ended in the middle: all is copied again.");
         return true;
     }
 
@@ -244,41 +239,13 @@ public final class Import {
 
     /** @return whether the source has other primaries, or other slots, than those that were followed */
     private boolean turnToSuccessors() throws IOException, InterruptedException {
-        Optional<List<SourceNode>> others = source().filter(now -> !now.equals(crew.nodes()));
+        Optional<List<SourceNode>> others = source.successorsOf(crew.nodes());
         if (others.isPresent()) {
             options.listener().accept("The source has other primaries, or other slots: all is copied again.");
             end();
             start(others.get(), true);
         }
         return others.isPresent();
-    }
-
-    /** Empty while nobody can tell. */
-    private Optional<List<SourceNode>> source() {
-        try {
-            List<SourceNode> now = finder.find();
-            doubt = Optional.empty();
-            return Optional.of(now);
-        } catch (IOException e) {
-            doubt = Optional.of(new Doubt(e, doubt.map(Doubt::sinceNanos).orElseGet(System::nanoTime)));
-            return Optional.empty();
-        }
-    }
-
-    /** Writes may pass by the servers that are followed, unless somebody says that they are the source's. */
-    private boolean isSourceSame() {
-        return source().filter(crew.nodes()::equals).isPresent();
-    }
-
-    /** Ends the import when the doubt lasts, or when one of the servers has said why. */
-    private void bear(Doubt lasting) throws IOException, InterruptedException {
-        crew.requireInCharge();
-        if (System.nanoTime() - lasting.sinceNanos() > DOUBT_NANOS) {
-            throw new IOException(
-                    "nobody says which servers the source has now ("
-                            + lasting.cause().getMessage() + ")",
-                    lasting.cause());
-        }
     }
 
     /** @return whether the cluster has all that it was given */
@@ -295,9 +262,11 @@ public final class Import {
 
     private Optional<Result> cutOverNow() throws IOException, InterruptedException {
         // What is looked at during the pause is quicker when it was just looked at.
-        if (!requireNothingLost() || !isSourceSame()) {
-            if (doubt.isPresent()) {
-                bear(doubt.get());
+        if (!requireNothingLost() || !source.confirms(crew.nodes())) {
+            if (source.isInDoubt()) {
+                // One of them may say why.
+                crew.requireInCharge();
+                source.requireAnswer();
             }
             return Optional.empty();
         }
@@ -319,7 +288,7 @@ public final class Import {
         boolean done = false;
         try {
             fence.shutFor(LONGEST_PAUSE_NANOS);
-            if (isComplete(begun) && requireNothingLost() && isSourceSame()) {
+            if (isComplete(begun) && requireNothingLost() && source.confirms(crew.nodes())) {
                 crew.requireInCharge();
                 done = fence.isShut() && mark.remove() && fence.keep();
                 pauseNanos = System.nanoTime() - begun;
