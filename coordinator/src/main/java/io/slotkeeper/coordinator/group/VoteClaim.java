@@ -45,6 +45,7 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
         // After a crash in the middle, the vote of that name may be the lost one's still. Later it can only be this
         // one's own.
         insist(logFailed, now -> {
+            // Fails while nobody leads: silence is no proof that the name is free.
             leaderOf(now);
             if (isTaken(now)) {
                 ask(now, "expel");
