@@ -17,7 +17,9 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -58,11 +60,9 @@ class CopyLimitsIT {
             assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures().get(SlotOrder.CountKeys.MEMORY_LEFT))
                     .isBetween(1L << 20, 8L << 20);
 
-            CommandReply reply = harness.order(0, copy(harness, CopyStep.BEGIN));
-            for (int i = 0; i < 100 && reply.result() == Result.DONE; i++) {
-                reply = harness.order(0, copy(harness, CopyStep.GO_ON));
-            }
-            assertThat(reply.text()).startsWith("TARGET_OUT_OF_MEMORY: ").contains("allkeys-random");
+            assertThat(firstFailure(harness))
+                    .startsWith("TARGET_OUT_OF_MEMORY: ")
+                    .contains("allkeys-random");
             assertThat(figure(target, "stats", "evicted_keys")).isZero();
             assertThat(figure(target, "memory", "used_memory")).isLessThan(limit);
 
@@ -73,6 +73,101 @@ class CopyLimitsIT {
             harness.done(0, copy(harness, CopyStep.BEGIN));
             repeat(harness, CopyStep.GO_ON);
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS);
+        }
+    }
+
+    /** Nobody has weighed it: it was written after the slots were opened. */
+    @Test
+    void aBigKeyThatDoesNotFitEvictsNothing() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            source.command("SET", TAG, "small");
+            target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
+            target.command(
+                    "CONFIG", "SET", "maxmemory", Long.toString(figure(target, "memory", "used_memory") + (8 << 20)));
+            prepare(harness);
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+            repeat(harness, CopyStep.GO_ON);
+
+            source.command("SET", TAG + "big", noise(5 << 20));
+
+            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text())
+                    .startsWith("TARGET_OUT_OF_MEMORY: a key of ");
+            assertThat(figure(target, "stats", "evicted_keys")).isZero();
+        }
+    }
+
+    @Test
+    void copiesThatTheTargetHasEvictedAreMissed() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            source.command("SET", TAG, "kept");
+            prepare(harness);
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+            repeat(harness, CopyStep.GO_ON);
+
+            // As when a client's buffer fills the memory between two looks.
+            target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
+            target.command("CONFIG", "SET", "maxmemory", "1");
+            Awaitility.await().until(() -> target.dbSize() == 0);
+            target.command("CONFIG", "SET", "maxmemory", "0");
+
+            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text()).startsWith("TARGET_OUT_OF_MEMORY: ");
+            assertThat(source.command("SET", TAG, "writes go on")).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void aKeyAboveTheTargetsQueryBufferIsNotTriedForEver() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            source.command("SET", TAG, noise(2 << 20));
+            target.command("CONFIG", "SET", "client-query-buffer-limit", "1048576");
+            prepare(harness);
+
+            List<String> answers =
+                    Stream.generate(() -> firstFailure(harness)).limit(5).toList();
+
+            assertThat(answers.get(0)).doesNotContain("KEY_TOO_LARGE");
+            assertThat(answers.get(4)).startsWith("KEY_TOO_LARGE: ").contains("client-query-buffer-limit");
+        }
+    }
+
+    @Test
+    void aKeyThatEndsAtTheEndOfTimeArrives() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            for (int i = 0; i < KEYS; i++) {
+                source.command("SET", TAG + i, "v", "PXAT", Long.toString(Long.MAX_VALUE));
+            }
+            prepare(harness);
+            harness.done(0, copy(harness, CopyStep.BEGIN));
+            repeat(harness, CopyStep.GO_ON);
+
+            assertThat(target.dbSize()).isEqualTo(KEYS);
+        }
+    }
+
+    /** Valkey's own ways to take keys from under a copy. */
+    @Test
+    void aFlushedSlotOrAKeyInAnotherDatabaseEndsTheCopy() {
+        RedisBinary valkey = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
+        try (AgentHarness harness = LooseEndsIT.formed(valkey, 2, options -> options.withLine("cluster-databases 4"));
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            String slot = Integer.toString(KeySlot.of(TAG.getBytes(StandardCharsets.US_ASCII)));
+            prepare(harness);
+
+            assertThat(finishAfter(harness, source, () -> target.command("CLUSTER", "FLUSHSLOT", slot)))
+                    .contains("the target has deleted");
+            assertThat(finishAfter(harness, source, () -> source.command("CLUSTER", "FLUSHSLOT", slot)))
+                    .contains("was deleted or exchanged");
+            assertThat(finishAfter(harness, source, () -> source.command("MOVE", TAG, "1")))
+                    .startsWith("OTHER_DATABASES: ");
         }
     }
 
@@ -146,6 +241,29 @@ class CopyLimitsIT {
             assertThat(target.command("LLEN", name + "sorted")).isEqualTo(2L);
             assertThat(target.get(name + "deleted")).isEmpty();
         }
+    }
+
+    private static String finishAfter(AgentHarness harness, RedisProbe source, Runnable meddling) {
+        source.command("SET", TAG, "v");
+        harness.done(0, copy(harness, CopyStep.BEGIN));
+        repeat(harness, CopyStep.GO_ON);
+        meddling.run();
+        return harness.order(0, copy(harness, CopyStep.FINISH)).text();
+    }
+
+    private static String firstFailure(AgentHarness harness) {
+        CommandReply reply = harness.order(0, copy(harness, CopyStep.BEGIN));
+        for (int i = 0; i < 100 && reply.result() == Result.DONE; i++) {
+            reply = harness.order(0, copy(harness, CopyStep.GO_ON));
+        }
+        return reply.text();
+    }
+
+    /** Cannot be compressed. */
+    private static String noise(int length) {
+        byte[] bytes = new byte[length / 4 * 3];
+        new SplittableRandom(length).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     private static void repeat(AgentHarness harness, CopyStep step) {

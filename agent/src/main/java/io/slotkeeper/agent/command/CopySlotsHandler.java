@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.HangUps;
 import io.slotkeeper.agent.copy.OpenedByHand;
 import io.slotkeeper.agent.copy.Shutdown;
 import io.slotkeeper.agent.copy.SlotCopy;
@@ -14,6 +15,7 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -35,6 +37,7 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
     private final OpenedByHand byHand;
     private final FinishedCopies finished;
     private final SlotSwitches switches;
+    private final HangUps hangUps = new HangUps();
     private Optional<SlotCopy> copy = Optional.empty();
 
     /** What a copy leaves to the orders that follow it. */
@@ -72,7 +75,15 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
                                 .compose(stopped -> pause.giveUp(order.slots(), permit))
                                 .compose(resumed -> byHand.close(order.slots()).map(closed -> resumed));
                 };
-        return done.recover(Outcome::givenUp);
+        return done.recover(Outcome::givenUp).map(outcome -> explained(outcome, order));
+    }
+
+    private Outcome explained(Outcome outcome, SlotOrder.CopySlots order) {
+        if (outcome.result() != Result.FAILED) {
+            return outcome;
+        }
+        String why = hangUps.explain(order.slots(), outcome.text());
+        return why.equals(outcome.text()) ? outcome : Outcome.failed(why);
     }
 
     private Future<Void> stop() {
@@ -135,12 +146,21 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
         return pause.begin(order, permit)
                 .map(paused -> paused.result() == Result.DONE ? held(order.slots(), paused) : paused)
                 .compose(paused -> paused.result() == Result.DONE
-                        ? known.finish(order.within(pause.leftMillis()), paused.offset())
+                        ? copyRest(known, order, paused.offset())
                                 .compose(complete ->
                                         complete ? complete(known) : Future.succeededFuture(copied(known, false)))
                                 .recover(Outcome::givenUp)
                                 .compose(outcome -> ended(outcome, order, permit))
                         : pause.giveUp(order.slots(), permit).map(resumed -> paused));
+    }
+
+    /** The stream does not show every key that gets into another database: {@code MOVE} names none by {@code SELECT}. */
+    private Future<Boolean> copyRest(SlotCopy known, SlotOrder.CopySlots order, long offset) {
+        Future<Void> databases =
+                watch.state().view().filter(NodeView::mayBeValkey).isPresent()
+                        ? onlyDatabase0()
+                        : Future.succeededFuture();
+        return known.finish(order.within(pause.leftMillis()), offset).compose(databases::map);
     }
 
     /** Nobody may have moved or opened them by other means since they were listed: then the copies are not what counts. */
@@ -164,14 +184,14 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
     /** A target that does not say how far it is has the keys all the same. */
     private Future<Outcome> complete(SlotCopy known) {
         Outcome outcome = copied(known, true);
-        return known.reached()
-                .map(point -> {
-                    finished.remember(known.slots(), point);
-                    Map<String, Long> figures = new HashMap<>(outcome.figures());
-                    figures.putAll(point.toMap());
-                    return outcome.with(figures);
-                })
-                .otherwise(outcome);
+        return known.reached().map(reached -> {
+            Map<String, Long> figures = new HashMap<>(outcome.figures());
+            reached.ifPresent(point -> {
+                finished.remember(known.slots(), point);
+                figures.putAll(point.toMap());
+            });
+            return outcome.with(figures);
+        });
     }
 
     /** Writes wait on only if the copy is complete; nobody commits anything else. */

@@ -103,7 +103,8 @@ final class ChangeScanner implements CommandScanner.Listener {
         boolean last = scanner.wordsLeft() == 0;
         if (index > 0) {
             boolean how = index == 1 && last && mayDeleteAll && HOW.contains(text());
-            if (how || (selects && !Arrays.equals(word, DATABASE_0))) {
+            boolean flushesSlot = index == 1 && name.equals("CLUSTER") && text().equals("FLUSHSLOT");
+            if (how || flushesSlot || (selects && !Arrays.equals(word, DATABASE_0))) {
                 // A copy that begins anew says what is wrong with that.
                 changes.allChanged();
             } else if (kept && !selects) {

@@ -32,8 +32,14 @@ final class KeyPump {
     /** About so many bytes are on their way at most. */
     private static final long MOST_BYTES = 512 * 1024;
 
+    /** The target adds its clock to a lifetime, and makes no key, without an error, when the sum overflows. */
+    private static final long LONGEST_LIFETIME_MILLIS = Long.MAX_VALUE / 2;
+
     /** Hears how the copy goes on. */
     interface Listener {
+        /** Why a value of so many bytes must not be sent; empty when it may. */
+        Optional<String> objection(long length);
+
         /** Some keys have arrived. */
         void arrived();
 
@@ -86,10 +92,10 @@ final class KeyPump {
         this.targetTimer = new AnswerTimer(pace, CopyPace.Side.TARGET);
         source.handler(this::dumped);
         target.handler(this::restored);
-        source.closeHandler(end -> fail("the connection to the node broke"));
-        target.closeHandler(end -> fail("the connection to the target broke"));
-        source.exceptionHandler(e -> fail("the connection to the node broke: " + e.getMessage()));
-        target.exceptionHandler(e -> fail("the connection to the target broke: " + e.getMessage()));
+        source.closeHandler(end -> fail(HangUps.SOURCE));
+        target.closeHandler(end -> fail(HangUps.TARGET));
+        source.exceptionHandler(e -> fail(HangUps.SOURCE + ": " + e.getMessage()));
+        target.exceptionHandler(e -> fail(HangUps.TARGET + ": " + e.getMessage()));
     }
 
     /** All keys that were taken have arrived, and nothing was asked. */
@@ -147,11 +153,10 @@ final class KeyPump {
         return promise.future();
     }
 
-    /** What the target says of its replication. All keys have arrived, and the pump copies none any more. */
-    Future<InfoReply> replication() {
+    /** Asks the target for some of its {@code INFO}. All keys have arrived, and the pump copies none any more. */
+    Future<InfoReply> endWith(RespWriter questions) {
         over = true;
-        return Dialogue.read(target, new RespWriter().command("INFO", "replication"))
-                .map(InfoReply::parse);
+        return Dialogue.read(target, questions).map(InfoReply::parse);
     }
 
     private void dumped(Buffer chunk) {
@@ -206,6 +211,11 @@ final class KeyPump {
         if (length < 0) {
             out.raw(ASKING).raw(UNLINK).word(key);
             open += 2;
+            return;
+        }
+        Optional<String> objection = listener.objection(length);
+        if (objection.isPresent()) {
+            fail(objection.get());
         } else {
             out.raw(RESTORE).word(key).word(lifetime(lifetimeMillis)).beginWord(length);
             valueLeft = length;
@@ -218,7 +228,8 @@ final class KeyPump {
 
     /** A key that ends within this millisecond must not live for ever. */
     private static byte[] lifetime(long millis) {
-        return millis < 0 ? FOR_EVER : RespWriter.bytes(Long.toString(Math.max(1, millis)));
+        long bounded = Math.max(1, Math.min(LONGEST_LIFETIME_MILLIS, millis));
+        return millis < 0 ? FOR_EVER : RespWriter.bytes(Long.toString(bounded));
     }
 
     private void restored(Buffer chunk) {

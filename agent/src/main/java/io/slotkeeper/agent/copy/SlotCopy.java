@@ -5,7 +5,6 @@ import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.migrate.CopyPace;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.MoveFigures;
@@ -41,8 +40,6 @@ public final class SlotCopy {
 
     private static final String SOURCE_NAME = "slotkeeper-source";
     private static final long CONFIRM_MILLIS = 500;
-    /** Writes wait for the answer. */
-    private static final int ASK_MILLIS = 100;
 
     private static final Buffer PING = Dialogue.bufferOf(new RespWriter().command("PING"));
 
@@ -57,6 +54,7 @@ public final class SlotCopy {
     private boolean resting;
     private Optional<SideChanges> sideChanges = Optional.empty();
     private Optional<TargetMemory> memory = Optional.empty();
+    private Optional<TargetReceipt> receipt = Optional.empty();
     /** Connections on which nothing may be said for long. */
     private final List<NetSocket> quiet = new ArrayList<>();
 
@@ -146,11 +144,14 @@ public final class SlotCopy {
                 .compose(in -> Dialogue.atSource(source, options.credentials(), "CLIENT", "SETNAME", SOURCE_NAME))
                 .compose(in -> Dialogue.named(target, options.credentials(), CONNECTION_NAME + order.slots()))
                 .compose(in -> FunctionLibraries.bring(node, target))
-                .onSuccess(in -> {
+                .compose(in -> TargetReceipt.open(vertx, target))
+                .onSuccess(opened -> {
+                    receipt = Optional.of(opened);
                     quiet.add(lists);
                     names = Optional.of(new KeyList(lists, order.slots(), this::goOn, this::fail));
                     pump = Optional.of(new KeyPump(source, target, pace, this::next, new Arrivals()));
-                });
+                })
+                .mapEmpty();
     }
 
     /**
@@ -218,10 +219,15 @@ public final class SlotCopy {
         return new MoveFigures(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0);
     }
 
-    /** Where the target's history is when all keys have arrived; nothing can be copied afterwards. */
-    public Future<HistoryPoint> reached() {
-        return TimeLimit.within(vertx, ASK_MILLIS, pump.orElseThrow().replication())
-                .map(target -> HistoryPoint.of(target.text("master_replid"), target.offset()));
+    /**
+     * Where the target's history is when all keys have arrived; nothing can be copied afterwards.
+     *
+     * @return empty when a target that cannot evict keys does not say so in time. Fails when some of them may be gone again
+     */
+    public Future<Optional<HistoryPoint>> reached() {
+        return receipt.orElseThrow()
+                .collect(pump.orElseThrow(), memory.orElseThrow().isLimited())
+                .onFailure(e -> fail(e.getMessage()));
     }
 
     /** Gives the copy up, or ends it when it is finished. */
@@ -368,6 +374,11 @@ public final class SlotCopy {
     }
 
     private final class Arrivals implements KeyPump.Listener {
+        @Override
+        public Optional<String> objection(long length) {
+            return memory.orElseThrow().objection(pump.orElseThrow().bytes(), length);
+        }
+
         @Override
         public void arrived() {
             arrivedNanos = System.nanoTime();

@@ -36,8 +36,8 @@ final class TargetMemory {
 
     private long askedBeforeBytes;
     private long step;
-    /** What was left by the last answer; -1 when the target has no limit. */
-    private long leftBytes = -1;
+    /** What was left by the last answer; empty when the target has no limit. */
+    private Optional<FreeMemory> left = Optional.empty();
     /** What a byte that was sent takes at the target: values are compressed on their way. Much, until something has arrived. */
     private double growth = 100;
 
@@ -71,7 +71,32 @@ final class TargetMemory {
         if (sentBytes - askedBytes >= step / 2) {
             ask(sentBytes);
         }
-        return sentBytes < (asking ? askedBeforeBytes : askedBytes) + step;
+        return sentBytes < answeredBytes() + step;
+    }
+
+    /** Sent when the question was asked that has been answered last. */
+    private long answeredBytes() {
+        return asking ? askedBeforeBytes : askedBytes;
+    }
+
+    /**
+     * Why one value must not be sent, whose size was not known when it was asked for. It takes its room twice: a server that has read a
+     * large argument makes a buffer for another one, and evicts keys for both.
+     */
+    Optional<String> objection(long sentBytes, long length) {
+        if (left.isEmpty()
+                || sentBytes - answeredBytes() + 2 * length <= left.get().bytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.say("a key of " + length
+                + " bytes needs twice that while it comes in, and the target has room for "
+                + left.get().bytes()
+                + "; with more " + left.get().consequence()));
+    }
+
+    /** Whether the target has a {@code maxmemory}. */
+    boolean isLimited() {
+        return left.isPresent();
     }
 
     /** Clients may have filled the target meanwhile. It also keeps the connection, which the server closes when it is quiet for long. */
@@ -102,13 +127,15 @@ final class TargetMemory {
     private void take(Optional<FreeMemory> free) {
         answer.setLength(0);
         asking = false;
+        Optional<FreeMemory> before = left;
+        left = free;
         if (free.isEmpty()) {
-            leftBytes = -1;
             step = LONGEST_STEP;
             answered.run();
             return;
         }
-        measure(free.get().bytes());
+        long leftBytes = free.get().bytes();
+        before.ifPresent(then -> measure(then.bytes() - leftBytes));
         long next = (long) (leftBytes / (PARTS * growth));
         if (leftBytes == 0 || (measured && next < LEAST_STEP)) {
             failed.accept(
@@ -121,12 +148,11 @@ final class TargetMemory {
         }
     }
 
-    private void measure(long left) {
+    private void measure(long usedBytes) {
         long sent = askedBytes - askedBeforeBytes;
-        if (leftBytes >= 0 && sent > 0) {
-            growth = Math.max(1, Math.max(measured ? growth / 2 : 1, (double) (leftBytes - left) / sent));
+        if (sent > 0) {
+            growth = Math.max(1, Math.max(measured ? growth / 2 : 1, (double) usedBytes / sent));
             measured = true;
         }
-        leftBytes = left;
     }
 }

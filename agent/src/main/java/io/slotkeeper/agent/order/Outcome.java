@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,7 +34,7 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
     public static Future<Outcome> givenUp(Throwable failure) {
         return failure instanceof NodeLostException
                 ? Future.failedFuture(failure)
-                : Future.succeededFuture(failed(failure.getMessage()));
+                : Future.succeededFuture(failed(Objects.toString(failure.getMessage(), failure.toString())));
     }
 
     public static Outcome refused(Refusal refusal) {

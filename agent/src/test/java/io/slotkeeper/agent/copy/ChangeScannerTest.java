@@ -66,6 +66,9 @@ class ChangeScannerTest {
         heard.clear();
         scanner.take(stream("SELECT 1"));
         assertThat(heard).containsExactly("ALL");
+        heard.clear();
+        scanner.take(stream("cluster flushslot 7"));
+        assertThat(heard).contains("ALL");
     }
 
     /** {@code rename-command} changes what the stream says, too. */

@@ -69,10 +69,11 @@ final class Scout {
         return trouble;
     }
 
-    /** About how much memory the keys of a window take that was just opened; 0 when nobody knows. */
+    /** About how much memory the keys of a window need that was just opened; 0 when nobody knows. */
     long bytesOf(SlotMove window) {
         if (window.slots().intersects(big)) {
-            return biggestBytes;
+            // The buffer that it came through is still there when the key is.
+            return 2 * biggestBytes;
         }
         Found known = found.get(pair(window));
         return known == null ? 0 : (long) (known.bytesPerSlot() * window.slots().size());

@@ -11,7 +11,8 @@ public enum MoveProblem {
     SOURCE_REFUSES("give the agents' user that right, then resume the operation"),
     OTHER_DATABASES("move these keys to database 0, or delete them, then resume the operation"),
     MOVED_BY_HAND("end that with redis-cli --cluster fix, then resume the operation"),
-    KEYS_CHANGE_TOO_FAST("resume the operation when less is written, or abort it");
+    KEYS_CHANGE_TOO_FAST("resume the operation when less is written, or abort it"),
+    KEY_TOO_LARGE("raise that limit for the move, then resume the operation");
 
     private final String remedy;
 
