@@ -83,7 +83,8 @@ final class StreamMeaning {
     private static void write(String name, StreamCommand command, Listener listener) throws IOException {
         List<byte[]> words = command.words();
         boolean bare = words.size() == 1 || (words.size() == 2 && HOW.contains(command.text(1)));
-        if (WHOLE_DATA_SET.contains(name) || (bare && !KeyCommands.hasOneKey(name))) {
+        boolean flushesSlot = name.equals("CLUSTER") && !bare && command.text(1).equals("FLUSHSLOT");
+        if (WHOLE_DATA_SET.contains(name) || flushesSlot || (bare && !KeyCommands.hasOneKey(name))) {
             listener.allTouched();
         } else if (isWholeValue(name, command)) {
             listener.defined(words.get(1), words);

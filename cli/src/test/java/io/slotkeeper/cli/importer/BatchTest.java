@@ -61,6 +61,14 @@ class BatchTest {
     }
 
     @Test
+    void theDeletionOfASlotNamesNoKeys() throws IOException {
+        add("CLUSTER SYNCSLOTS FINISH");
+        assertThat(batch.hasTouchedAll()).isFalse();
+        add("cluster flushslot 7");
+        assertThat(batch.hasTouchedAll()).isTrue();
+    }
+
+    @Test
     void veryLongKeysAreReadAgainAndVeryLongValuesAreNot() throws IOException {
         String word = "x".repeat(70_000);
         add("RENAME a" + word + " b" + word).add("MSETNX c " + word);
