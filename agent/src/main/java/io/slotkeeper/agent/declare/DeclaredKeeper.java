@@ -4,6 +4,7 @@ import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.Belongings;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -55,7 +57,7 @@ public final class DeclaredKeeper {
     private record Kept(String declared, String said) {}
 
     public DeclaredKeeper(NodeCommands node, Optional<Credentials> credentials) {
-        this.node = node;
+        this.node = new ServingNode(node);
         this.credentials = credentials;
     }
 
@@ -66,8 +68,9 @@ public final class DeclaredKeeper {
         if (state.process() == ProcessState.UP && !present.isEmpty() && !present.equals(runId)) {
             runId = present;
             kept.clear();
+            changed = Map.of();
             if (declared.revision() > 0) {
-                apply(declared, false).onFailure(e -> LOG.debug("The node was lost before it had all declarations", e));
+                applyAgain();
             }
         }
     }
@@ -83,16 +86,8 @@ public final class DeclaredKeeper {
         declared = next;
         busy++;
         boolean newlyAppends = trial ? !before.appends() : before.revision() > 0 && !before.appends();
-        return say(next)
-                .compose(present -> change(next, present, newlyAppends))
-                .compose(complaints -> say(next).map(said -> {
-                    next.values().forEach((name, value) -> {
-                        if (!complaints.containsKey(name) && said.concerns(name)) {
-                            kept.put(name, new Kept(value, said.comparable(name)));
-                        }
-                    });
-                    kept.keySet().retainAll(next.values().keySet());
-                    changed = Map.of();
+        return putInForce(next, newlyAppends)
+                .map(complaints -> {
                     String all = String.join("; ", complaints.values());
                     if (trial) {
                         complaints.keySet().removeIf(name -> before.value(name).equals(next.value(name)));
@@ -103,13 +98,38 @@ public final class DeclaredKeeper {
                         refused = all;
                     }
                     return String.join("; ", complaints.values());
-                }))
+                })
                 .onFailure(e -> {
                     // Whatever the node has now: it gets everything again when it answers.
                     runId = "";
                     declared = trial ? before : next;
                 })
                 .onComplete(done -> busy--);
+    }
+
+    /** Returns what was refused, by name. */
+    private Future<Map<String, String>> putInForce(Declared wanted, boolean newlyAppends) {
+        return say(wanted).compose(present -> change(wanted, present, newlyAppends)
+                .compose(complaints -> say(wanted).compose(said -> {
+                    if (!said.runId().equals(present.runId())) {
+                        return Future.failedFuture("the node has restarted meanwhile");
+                    }
+                    remember(wanted, said, complaints.keySet());
+                    return Future.succeededFuture(complaints);
+                })));
+    }
+
+    /** A library that the node does not have from here is forgotten: so it is looked after again when the node takes writes. */
+    private void remember(Declared given, Said said, Set<String> notTaken) {
+        given.values().forEach((name, value) -> {
+            if (!notTaken.contains(name) && said.concerns(name)) {
+                kept.put(name, new Kept(value, said.comparable(name)));
+            } else if (name.startsWith(Declared.FUNCTION)) {
+                kept.remove(name);
+            }
+        });
+        kept.keySet().retainAll(given.values().keySet());
+        changed = Map.of();
     }
 
     /** Nobody declares anything for this node any more. */
@@ -120,32 +140,40 @@ public final class DeclaredKeeper {
         refused = "";
     }
 
-    /** Finds out what somebody has changed since. */
-    public void look() {
+    /** Finds out what somebody has changed since. Never fails. */
+    public Future<Void> look() {
         if (busy > 0 || declared.values().isEmpty() || runId.isEmpty()) {
-            return;
+            return Future.succeededFuture();
         }
         Declared wanted = declared;
-        say(wanted)
-                .onSuccess(said -> {
-                    if (busy > 0 || !wanted.equals(declared)) {
-                        return;
-                    }
-                    changed = kept.entrySet().stream()
-                            .filter(each -> said.concerns(each.getKey())
-                                    && !each.getValue().said().equals(said.comparable(each.getKey())))
-                            .collect(Collectors.toMap(Map.Entry::getKey, each -> said.rules(each.getKey())));
-                    boolean lacks = wanted.values().keySet().stream()
-                            .anyMatch(name -> name.startsWith(Declared.FUNCTION)
-                                    && said.concerns(name)
-                                    && !kept.containsKey(name));
-                    if (lacks || (sparesFile && !mayLoseFile(said))) {
-                        // Its role has changed, or it took no writes when it was told.
-                        apply(wanted, false)
-                                .onFailure(e -> LOG.debug("The node was lost before it had all declarations", e));
-                    }
-                })
-                .onFailure(e -> LOG.debug("The node did not say what it has of the declarations", e));
+        return say(wanted).transform(answer -> {
+            if (answer.failed()) {
+                LOG.debug("The node did not say what it has of the declarations", answer.cause());
+            } else if (busy == 0
+                    && wanted.equals(declared)
+                    && answer.result().runId().equals(runId)) {
+                compare(answer.result());
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private void compare(Said said) {
+        kept.keySet().removeIf(name -> !said.concerns(name));
+        changed = kept.entrySet().stream()
+                .filter(each ->
+                        said.tells(each.getKey()) && !each.getValue().said().equals(said.comparable(each.getKey())))
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> said.rules(each.getKey())));
+        boolean lacks = declared.values().keySet().stream()
+                .anyMatch(name -> name.startsWith(Declared.FUNCTION) && said.concerns(name) && !kept.containsKey(name));
+        if (lacks || (sparesFile && !mayLoseFile(said))) {
+            // Its role has changed, or it took no writes when it was told.
+            applyAgain();
+        }
+    }
+
+    private void applyAgain() {
+        apply(declared, false).onFailure(e -> LOG.debug("The node was lost before it had all declarations", e));
     }
 
     /** Adds to what is told of the node. */

@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.Declared;
 import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,16 +19,22 @@ final class Said {
     private static final int USER_WORDS = 2;
 
     private final Map<String, String> rules;
+    /** Kinds of which it has refused to tell. */
+    private final Set<String> withheld;
+
+    private final String runId;
     private final boolean primary;
 
-    private Said(Map<String, String> rules, boolean primary) {
+    private Said(Map<String, String> rules, Set<String> withheld, String runId, boolean primary) {
         this.rules = rules;
+        this.withheld = withheld;
+        this.runId = runId;
         this.primary = primary;
     }
 
     /** What to ask it. */
     static List<Request> questions(Declared wanted) {
-        List<Request> questions = new ArrayList<>(List.of(NodeRequests.of("ACL", "LIST")));
+        List<Request> questions = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
         wanted.of(Declared.SETTING).keySet().forEach(name -> questions.add(NodeRequests.configGet(name)));
         if (hasFunctions(wanted)) {
             questions.add(NodeRequests.INFO_REPLICATION);
@@ -43,32 +50,51 @@ final class Said {
     /** The answers to those questions. */
     static Said of(Declared wanted, List<NodeReply> replies) {
         Map<String, String> rules = new TreeMap<>();
-        NodeReply users = replies.get(0);
+        Set<String> withheld = new HashSet<>();
+        NodeReply users = replies.get(1);
+        if (users.isError()) {
+            withheld.add(Declared.USER);
+        }
         for (int i = 0; i < users.size(); i++) {
             String[] words = users.element(i).text().split(" ", USER_WORDS + 1);
             if (words.length > USER_WORDS) {
                 rules.put(Declared.USER + words[1], words[USER_WORDS]);
             }
         }
-        int next = 1;
+        int next = 2;
         for (String name : wanted.of(Declared.SETTING).keySet()) {
             NodeReply setting = replies.get(next++);
             if (setting.size() == 2) {
                 rules.put(Declared.SETTING + name, setting.element(1).text());
+            } else if (setting.isError()) {
+                withheld.add(Declared.SETTING);
             }
         }
         boolean primary = false;
         if (hasFunctions(wanted)) {
             primary = InfoReply.parse(replies.get(next).text()).isPrimary();
             NodeReply libraries = replies.get(next + 1);
-            for (int i = 0; i < (libraries.isError() ? 0 : libraries.size()); i++) {
+            if (libraries.isError()) {
+                withheld.add(Declared.FUNCTION);
+            }
+            for (int i = 0; i < libraries.size(); i++) {
                 Map<String, String> fields = libraries.element(i).fields();
                 rules.put(
                         Declared.FUNCTION + fields.getOrDefault("library_name", ""),
                         fields.getOrDefault("library_code", ""));
             }
         }
-        return new Said(rules, primary);
+        return new Said(rules, withheld, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
+    }
+
+    /** Which process has said it. */
+    String runId() {
+        return runId;
+    }
+
+    /** Whether it has answered the question for a name: a refusal does not mean that there is nothing. */
+    boolean tells(String name) {
+        return withheld.stream().noneMatch(name::startsWith);
     }
 
     /** Everything that it told of. */

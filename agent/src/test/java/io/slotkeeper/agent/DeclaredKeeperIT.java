@@ -1,0 +1,107 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.testkit.RedisProbe;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A keeper that is told when to look, so that a look can meet the node at a bad moment. */
+class DeclaredKeeperIT {
+    private static final Declared USER = Declared.NONE.with(Declared.USER + "app", Optional.of("on nopass +get ~*"));
+
+    private final AgentHarness harness =
+            AgentHarness.of(AgentHarness.serverOrSkip("Redis 7", server -> server.major() >= 7), 1);
+    private final Context context = harness.vertx.getOrCreateContext();
+    private final DeclaredKeeper keeper =
+            new DeclaredKeeper(new SideConnection(harness.vertx, harness.options(0)), Optional.empty());
+
+    @BeforeEach
+    void showTheNode() {
+        NodeState state =
+                new NodeState(ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitView(0, view -> true)));
+        call(() -> {
+            keeper.stateRead(state);
+            return Future.succeededFuture();
+        });
+    }
+
+    @AfterEach
+    void stop() {
+        harness.close();
+    }
+
+    @Test
+    void aLibraryThatWasRefusedForAWhileIsLoadedLater() {
+        assertThat(call(() -> keeper.apply(library("one"), false))).isEmpty();
+        command("CONFIG", "SET", "min-replicas-to-write", "9");
+        assertThat(call(() -> keeper.apply(library("two"), false))).contains("NOREPLICAS");
+
+        command("CONFIG", "SET", "min-replicas-to-write", "0");
+
+        assertThat(changedByHand()).isEmpty();
+        await().untilAsserted(
+                        () -> assertThat(command("FCALL_RO", "version", "0")).isEqualTo("two"));
+    }
+
+    @Test
+    void aNodeThatDoesNotSayWhatItHasHasLostNothing() {
+        assertThat(call(() -> keeper.apply(USER, false))).isEmpty();
+        command("ACL", "SETUSER", "default", "-acl|list");
+        assertThat(changedByHand()).isEmpty();
+
+        command("ACL", "SETUSER", "default", "+acl|list");
+        command("ACL", "DELUSER", "app");
+        assertThat(changedByHand()).containsOnlyKeys(Declared.USER + "app");
+    }
+
+    @Test
+    void aRestartThatNobodyHasNoticedYetIsNoChangeByHand() {
+        assertThat(call(() -> keeper.apply(USER, false))).isEmpty();
+
+        harness.restart(0);
+
+        // The first may still use the old connection.
+        assertThat(changedByHand()).isEmpty();
+        assertThat(changedByHand()).isEmpty();
+    }
+
+    private static Declared library(String version) {
+        return Declared.NONE.with(
+                Declared.FUNCTION + "lib",
+                Optional.of("#!lua name=lib\nredis.register_function{function_name='version', flags={'no-writes'},"
+                        + " callback=function() return '" + version + "' end}"));
+    }
+
+    private Map<String, String> changedByHand() {
+        NodeCondition plain = NodeCondition.of("a0", "i", Optional.empty(), Optional.empty(), Optional.empty());
+        return call(() -> keeper.look().map(looked -> keeper.addTo(plain).changedByHand()));
+    }
+
+    private <T> T call(Supplier<Future<T>> work) {
+        Promise<T> result = Promise.promise();
+        context.runOnContext(now -> work.get().onComplete(result));
+        return AgentHarness.get(result.future());
+    }
+
+    private Object command(String... words) {
+        try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
+            return probe.command(words);
+        }
+    }
+}
