@@ -1,6 +1,9 @@
 package io.slotkeeper.core.maintenance;
 
+import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -16,6 +19,7 @@ import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.record.MaintenanceEnded;
 import io.slotkeeper.core.record.MaintenancePaused;
 import io.slotkeeper.core.record.NodeDrained;
+import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.LostShards;
@@ -27,19 +31,23 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.request.Result;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Carries out {@link MaintenanceRequest}s: each is checked, committed, and answered when it is applied.
  *
  * <pre>
  * Pause, Resume   commit it
- * Drain           a replica: commit that it is not promoted
+ * Drain           a replica: check that it is not needed, commit that it is not promoted, check again
  *                 the primary: check that a replica can take over, commit the same, switch over; undo it when that fails
  * Undrain         commit that it may be promoted
  * Reassign        check that nobody of the shard is left, commit who gets its slots
  * </pre>
  */
 public final class MaintenanceRequests {
+    private static final Set<AnalysisCode> KEYS_LOST =
+            Set.of(AnalysisCode.PRIMARY_RESTARTED_EMPTY, AnalysisCode.COPY_WITHHELD);
+
     private final LoopContext context;
     private final Promotions promotions;
     private final LostShards lostShards;
@@ -175,12 +183,9 @@ public final class MaintenanceRequests {
     }
 
     private void drainReplica(long id, ShardView view, Node node, String runId, boolean dryRun) {
-        if (!view.primary().isUpAs(NodeRole.PRIMARY)) {
-            context.refuse(
-                    id,
-                    RefusalCode.PRIMARY_DOWN,
-                    "primary " + view.primary().name() + " does not answer, so " + name(node)
-                            + " may be needed; wait until the shard is well");
+        Optional<RefusedException> objection = objection(node);
+        if (objection.isPresent()) {
+            context.refuse(id, objection.get().code(), objection.get().getMessage());
             return;
         }
         String shard = view.shard().id();
@@ -193,7 +198,36 @@ public final class MaintenanceRequests {
             done(id, shard, Optional.of(node), 0, text);
             return;
         }
-        commit(id, drained(node, runId), () -> done(id, shard, Optional.of(node), 0, text));
+        // Until the record is applied the node may be chosen as the next primary.
+        commit(id, drained(node, runId), () -> objection(node)
+                .ifPresentOrElse(
+                        late -> {
+                            undo(node, "It was not drained: " + late.getMessage());
+                            context.refuse(id, late.code(), late.getMessage());
+                        },
+                        () -> done(id, shard, Optional.of(node), 0, text)));
+    }
+
+    /** Why a replica is not safe to stop now. */
+    private Optional<RefusedException> objection(Node replica) {
+        return context.state().map().shardOf(replica.id()).flatMap(shard -> {
+            ShardView view = context.view(shard);
+            if (shard.state() != ShardState.ACTIVE
+                    || shard.primary().id().equals(replica.id())
+                    || context.isProposing(ProposalSubject.shard(shard.id()))) {
+                return Optional.of(new RefusedException(
+                        RefusalCode.OPERATION_IN_PROGRESS, "shard " + shard.id() + " is changing; try again"));
+            }
+            boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
+            if (answers
+                    && ShardAnalyzer.analyze(view).stream().map(Finding::code).noneMatch(KEYS_LOST::contains)) {
+                return Optional.empty();
+            }
+            return Optional.of(new RefusedException(
+                    RefusalCode.PRIMARY_DOWN,
+                    "primary " + view.primary().name() + (answers ? " may have lost keys" : " does not answer")
+                            + ", so " + name(replica) + " may be needed; wait until the shard is well"));
+        });
     }
 
     private void drainPrimary(long id, Shard shard, Node node, String runId, MaintenanceRequest.Drain request) {
@@ -233,13 +267,14 @@ public final class MaintenanceRequests {
         }
         Result.Refused refused = (Result.Refused) result;
         if (refused.code() != RefusalCode.OUTCOME_UNKNOWN) {
-            context.propose(new DrainEnded(
-                    node.id(),
-                    "DRAIN_FAILED",
-                    "Shard " + shard.id() + " was not handed over: " + refused.text(),
-                    context.now().epochMillis()));
+            undo(node, "Shard " + shard.id() + " was not handed over: " + refused.text());
         }
         context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());
+    }
+
+    private void undo(Node drained, String why) {
+        context.propose(
+                new DrainEnded(drained.id(), "DRAIN_FAILED", why, context.now().epochMillis()));
     }
 
     private void undrain(long id, Node node) {

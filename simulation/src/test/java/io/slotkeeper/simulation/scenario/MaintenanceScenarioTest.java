@@ -287,6 +287,36 @@ class MaintenanceScenarioTest {
     }
 
     @Test
+    void replicaOfAPrimaryThatIsBackWithoutItsKeysIsNotSafeToStop() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        cluster.write("s1", 500);
+        done(cluster, drain(replica));
+        cluster.run(1000);
+        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.run(3000);
+
+        assertThat(refusal(cluster, drain(replica))).isEqualTo(RefusalCode.PRIMARY_DOWN);
+    }
+
+    @Test
+    void ofTwoDrainsAtOnceOnlyOneIsSafe() {
+        StagedCluster cluster = StagedCluster.formed(1, 1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        cluster.log().commitMicros(50_000);
+        long first = cluster.request(drain(primary));
+        long second = cluster.request(drain(replica));
+        cluster.run(3000);
+
+        assertThat(cluster.maintenanceAnswer(first)).containsInstanceOf(MaintenanceResult.Done.class);
+        assertThat(cluster.maintenanceAnswer(second)).containsInstanceOf(Result.Refused.class);
+        assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
+        assertThat(cluster.log().state().maintenance().drained())
+                .containsOnlyKeys(primary.node().id());
+    }
+
+    @Test
     void leaderThatIsLostInTheMiddleSaysThatItDoesNotKnow() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
