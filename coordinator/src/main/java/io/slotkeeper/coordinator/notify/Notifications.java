@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of entries of the history while this coordinator leads, in their order and on a thread of its own. The history is the queue: nothing
+ * Tells of entries of the history while this coordinator leads, in their order. Each delivery has a thread of its own, so one that is down holds up no other. The history is the queue: nothing
  * else is kept. A new leader begins some seconds before its time, since its predecessor may have died with the news; so an entry may be told twice, and has the
  * same cluster and sequence then.
  */
@@ -34,9 +35,7 @@ public final class Notifications implements AutoCloseable {
     private final MeterRegistry registry;
     private final List<Long> pauses;
     private final List<Delivery> deliveries = new ArrayList<>();
-    private final Thread thread = new Thread(this::run, "notifications");
-    /** The newest entry that was told of; -1 while another one leads. */
-    private long told = -1;
+    private final List<Thread> threads = new ArrayList<>();
 
     /**
      * Tells nobody yet.
@@ -66,26 +65,33 @@ public final class Notifications implements AutoCloseable {
 
     /** Begins, if there is anybody to tell. */
     public void start() {
-        if (!deliveries.isEmpty()) {
+        for (Delivery delivery : deliveries) {
+            // An alert on an increase misses the first loss unless the counter was there before.
+            counter("lost");
+            Thread thread = new Thread(() -> run(delivery), "notifications");
             thread.setDaemon(true);
+            threads.add(thread);
             thread.start();
         }
     }
 
     @Override
     public void close() {
-        thread.interrupt();
+        threads.forEach(Thread::interrupt);
     }
 
-    private void run() {
+    private void run(Delivery delivery) {
+        OptionalLong told = OptionalLong.empty();
         try {
             while (true) {
                 // The rhythm of messages: one look tells of all that has come since the last.
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
                 if (leads.getAsBoolean()) {
-                    tellNews(state.get());
-                } else {
-                    told = -1;
+                    told = OptionalLong.of(tellNews(delivery, told));
+                } else if (told.isPresent()) {
+                    // What has waited for a slow delivery may be too old for the next leader.
+                    tellNews(delivery, told);
+                    told = OptionalLong.empty();
                 }
             }
         } catch (InterruptedException e) {
@@ -93,34 +99,37 @@ public final class Notifications implements AutoCloseable {
         }
     }
 
-    private void tellNews(ClusterState now) throws InterruptedException {
+    /**
+     * Tells what has come since.
+     *
+     * @param told the newest entry that was looked at; empty when this coordinator has just begun to lead
+     * @return the newest one now
+     */
+    private long tellNews(Delivery delivery, OptionalLong told) throws InterruptedException {
+        ClusterState now = state.get();
         long since = System.currentTimeMillis() - OVERLAP_MILLIS;
-        boolean begins = told < 0;
-        told = Math.max(told, 0);
+        long newest = told.orElse(0);
         for (HistoryEntry entry : now.history()) {
-            boolean news = begins ? entry.atMillis() >= since : entry.sequence() > told;
+            boolean news = told.isEmpty() ? entry.atMillis() >= since : entry.sequence() > newest;
             if (news && options.codes().contains(entry.code())) {
-                String json = new String(
-                        JsonText.write(ApiJson.historyEntry(entry).put("cluster", now.clusterId())),
-                        StandardCharsets.UTF_8);
-                for (Delivery delivery : deliveries) {
-                    deliver(delivery, entry, json);
-                }
+                byte[] json = JsonText.write(ApiJson.historyEntry(entry).put("cluster", now.clusterId()));
+                deliver(delivery, entry, new String(json, StandardCharsets.UTF_8));
             }
-            told = Math.max(told, entry.sequence());
+            newest = Math.max(newest, entry.sequence());
         }
+        return newest;
     }
 
     private void deliver(Delivery delivery, HistoryEntry entry, String json) throws InterruptedException {
         for (int attempt = 0; ; attempt++) {
             try {
                 delivery.deliver(json);
-                count("delivered");
+                counter("delivered").increment();
                 return;
             } catch (IOException | IllegalArgumentException e) {
                 if (attempt == pauses.size()) {
                     LOG.warn("{} of the history was told to nobody: {}", entry.code(), e.getMessage());
-                    count("lost");
+                    counter("lost").increment();
                     return;
                 }
                 LOG.info("{} of the history will be told again: {}", entry.code(), e.getMessage());
@@ -130,11 +139,10 @@ public final class Notifications implements AutoCloseable {
         }
     }
 
-    private void count(String outcome) {
-        Counter.builder("slotkeeper.notifications")
+    private Counter counter(String outcome) {
+        return Counter.builder("slotkeeper.notifications")
                 .description("entries of the history that were told to the webhook or the command")
                 .tag("outcome", outcome)
-                .register(registry)
-                .increment();
+                .register(registry);
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.notify;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 
 /** Posts to the address that a file holds at that moment. The address may bear a secret: messages name its host only. */
 final class Webhook implements Delivery {
@@ -17,8 +19,11 @@ final class Webhook implements Delivery {
     private static final int FIRST_REFUSAL = 300;
 
     private final Path file;
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+    /** Some servers hang up on the offer of HTTP/2 without TLS. */
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(PATIENCE)
+            .build();
 
     Webhook(Path file) {
         this.file = file;
@@ -54,13 +59,18 @@ final class Webhook implements Delivery {
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build();
         try {
-            int status =
-                    client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+            // The time limit ends with the headers, so nobody waits for the body.
+            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            response.body().close();
+            int status = response.statusCode();
             if (status >= FIRST_REFUSAL) {
                 throw new IOException("it answered with status " + status);
             }
         } catch (IOException e) {
-            throw new IOException("webhook at " + address.getHost() + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "webhook at " + address.getHost() + ": "
+                            + Objects.toString(e.getMessage(), e.getClass().getSimpleName()),
+                    e);
         }
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.slotkeeper.core.record.ClusterState;
@@ -35,6 +37,7 @@ class NotificationsTest {
     private final AtomicInteger refusals = new AtomicInteger();
     private volatile ClusterState state = ClusterState.initial();
     private volatile boolean leads = true;
+    private volatile HttpHandler answer = this::take;
     private HttpServer server;
     private Notifications notifications;
 
@@ -44,16 +47,18 @@ class NotificationsTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            boolean refuse = refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
-            if (!refuse) {
-                posted.add(body);
-            }
-            exchange.sendResponseHeaders(refuse ? 503 : 204, -1);
-            exchange.close();
-        });
+        server.createContext("/", exchange -> answer.handle(exchange));
         server.start();
+    }
+
+    private void take(HttpExchange exchange) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        boolean refuse = refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+        if (!refuse) {
+            posted.add(body);
+        }
+        exchange.sendResponseHeaders(refuse ? 503 : 204, -1);
+        exchange.close();
     }
 
     @AfterEach
@@ -125,6 +130,57 @@ class NotificationsTest {
         happens("PRIMARY_CRASHED", System.currentTimeMillis());
         Awaitility.await().until(() -> outcomes("lost") == 1);
         assertThat(Files.readAllLines(directory.resolve("told"))).hasSize(3).allMatch(line -> line.startsWith("{"));
+    }
+
+    @Test
+    void aWebhookThatDoesNotAnswerHoldsUpNoProgram() throws Exception {
+        Path told = directory.resolve("told");
+        Path program = Files.writeString(directory.resolve("tell.sh"), "#!/bin/sh\ncat >> " + told + "\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        answer = exchange -> {};
+        start(Optional.of(url()), Optional.of(program));
+        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+
+        Awaitility.await().until(() -> outcomes("delivered") == 1);
+        assertThat(told).content().contains("PRIMARY_CRASHED");
+    }
+
+    @Test
+    void anAnswerThatNeverEndsHoldsUpNothing() throws Exception {
+        answer = exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().flush();
+        };
+        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        start(Optional.of(url()), Optional.empty());
+
+        Awaitility.await().until(() -> outcomes("delivered") == 2);
+    }
+
+    @Test
+    void whoLeadsNoMoreTellsWhatIsLeftOfItsTime() throws Exception {
+        answer = exchange -> {
+            if (leads) {
+                happens("PRIMARY_CRASHED", System.currentTimeMillis());
+                leads = false;
+            }
+            take(exchange);
+        };
+        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        start(Optional.of(url()), Optional.empty());
+
+        Awaitility.await().until(() -> posted.size() == 2);
+    }
+
+    /** An alert on the increase of a counter misses the step from nothing to one. */
+    @Test
+    void lossesAreCountedFromZero() throws IOException {
+        start(Optional.of(url()), Optional.empty());
+        assertThat(registry.find("slotkeeper.notifications")
+                        .tag("outcome", "lost")
+                        .counter())
+                .isNotNull();
     }
 
     @Test
