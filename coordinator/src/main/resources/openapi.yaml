@@ -274,6 +274,7 @@ paths:
       operationId: getBackup
       tags: [service]
       summary: What the log has led to, for `slotkeeper coordinator restore`
+      description: It holds the hashes of declared passwords, so where there are tokens it needs one that is marked `admin`.
       responses:
         '200':
           description: The state as this coordinator has applied it

@@ -41,7 +41,10 @@ final class BackupBenchCommand implements Callable<Integer> {
             description = "Shards of the cluster that gets the backup. Default: ${DEFAULT-VALUE}.")
     int restoredShards;
 
-    @Option(names = "--without-native", description = "Measures Slotkeeper only; there is no ratio then.")
+    @Option(
+            names = "--without-native",
+            fallbackValue = "true",
+            description = "Measures Slotkeeper only; there is no ratio then.")
     boolean withoutNative;
 
     @Mixin

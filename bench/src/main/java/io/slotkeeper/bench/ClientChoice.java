@@ -35,7 +35,10 @@ final class ClientChoice {
                     "The jars of Redisson and of what it needs, for example 'lib/*'; without it Redisson is left out.")
     String redisson;
 
-    @Option(names = "--adapters-only", description = "Leave out the clients as they are, which take long to come back.")
+    @Option(
+            names = "--adapters-only",
+            fallbackValue = "true",
+            description = "Leave out the clients as they are, which take long to come back.")
     boolean adaptersOnly;
 
     ProgramLibraries libraries() {

@@ -30,7 +30,10 @@ final class ImportBenchCommand implements Callable<Integer> {
             description = "Shards of the cluster. Default: ${DEFAULT-VALUE}.")
     int shards;
 
-    @Option(names = "--without-native", description = "Measures Slotkeeper only; there is no ratio then.")
+    @Option(
+            names = "--without-native",
+            fallbackValue = "true",
+            description = "Measures Slotkeeper only; there is no ratio then.")
     boolean withoutNative;
 
     @Mixin

@@ -61,7 +61,10 @@ final class RebalanceBenchCommand implements Callable<Integer> {
             description = "Pause of a client after each answer. Default: ${DEFAULT-VALUE}.")
     Duration pause;
 
-    @Option(names = "--without-native", description = "Measures Slotkeeper only; there is no ratio then.")
+    @Option(
+            names = "--without-native",
+            fallbackValue = "true",
+            description = "Measures Slotkeeper only; there is no ratio then.")
     boolean withoutNative;
 
     @Mixin

@@ -53,7 +53,10 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "SEED", converter = Bounded.Seed.class, description = "Only this one.")
     Integer seed;
 
-    @Option(names = "--trace", description = "With --seed: print all that happens, one line each.")
+    @Option(
+            names = "--trace",
+            fallbackValue = "true",
+            description = "With --seed: print all that happens, one line each.")
     boolean trace;
 
     @Option(
@@ -65,6 +68,7 @@ final class SimulateCommand implements Callable<Integer> {
 
     @Option(
             names = "--data-faults",
+            fallbackValue = "true",
             description = "Nodes also come back with old data, links break, copies stop half-way and disks are full.")
     boolean dataFaults;
 

@@ -31,9 +31,17 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
      * @throws CommandFailure if a file is missing or of another kind
      */
     public static ClientAccess read(Path tokenFile, String variable, Path authorities) {
-        return new ClientAccess(
-                SecretFile.read("token", "--api-token-file", tokenFile, variable),
-                Optional.ofNullable(authorities).map(ClientAccess::trusting));
+        Optional<String> token = SecretFile.read("token", "--api-token-file", tokenFile, variable)
+                .map(String::strip);
+        if (token.filter(text -> !text.chars().allMatch(each -> each > ' ' && each <= '~'))
+                .isPresent()) {
+            // The HTTP client would complain, and quote it.
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    (tokenFile == null ? VARIABLE : "The token file " + tokenFile)
+                            + " must hold one token, and nothing else.");
+        }
+        return new ClientAccess(token, Optional.ofNullable(authorities).map(ClientAccess::trusting));
     }
 
     private static SSLContext trusting(Path authorities) {

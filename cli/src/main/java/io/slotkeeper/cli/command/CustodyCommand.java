@@ -19,7 +19,10 @@ abstract class CustodyCommand extends ClientCommand {
     private final String wish;
     private final Set<String> reached;
 
-    @Option(names = "--dry-run", description = "Only shows what would be done, or what speaks against it.")
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Only shows what would be done, or what speaks against it.")
     boolean dryRun;
 
     CustodyCommand(String wish, Set<String> reached) {

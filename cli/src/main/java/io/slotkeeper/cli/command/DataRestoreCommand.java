@@ -38,10 +38,16 @@ public final class DataRestoreCommand extends ClientCommand {
             description = "Only keys like this, as in SCAN, such as 'user:*'. The cluster may hold others.")
     String match;
 
-    @Option(names = "--replace", description = "Replace keys that are there. Without it they stay as they are.")
+    @Option(
+            names = "--replace",
+            fallbackValue = "true",
+            description = "Replace keys that are there. Without it they stay as they are.")
     boolean replace;
 
-    @Option(names = "--dry-run", description = "Only read the backup through, and say whether it would fit.")
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Only read the backup through, and say whether it would fit.")
     boolean dryRun;
 
     @Mixin

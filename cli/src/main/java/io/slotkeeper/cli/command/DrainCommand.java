@@ -19,10 +19,13 @@ public final class DrainCommand extends MaintenanceCommand {
     @Parameters(paramLabel = "NODE", description = "Node id or agent name.")
     String node;
 
-    @Option(names = "--undo", description = "Lets the node be promoted again without a restart.")
+    @Option(
+            names = "--undo",
+            fallbackValue = "true",
+            description = "Lets the node be promoted again without a restart.")
     boolean undo;
 
-    @Option(names = "--dry-run", description = "Only says whether it can be done.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only says whether it can be done.")
     boolean dryRun;
 
     @Option(

@@ -84,10 +84,13 @@ public final class DrillCommand extends ClientCommand {
             description = "How long the cluster may take to be healthy again after a fault. Default: ${DEFAULT-VALUE}.")
     Duration settle;
 
-    @Option(names = "--dry-run", description = "Say what would be done, ask whether it could be, and do nothing.")
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Say what would be done, ask whether it could be, and do nothing.")
     boolean dryRun;
 
-    @Option(names = "--yes", description = "Do not ask. Needed where there is no terminal.")
+    @Option(names = "--yes", fallbackValue = "true", description = "Do not ask. Needed where there is no terminal.")
     boolean yes;
 
     @Mixin

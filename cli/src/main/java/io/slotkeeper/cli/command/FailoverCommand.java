@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
         description = "Promotes a replica at once. Writes that it has not received yet are lost: for a healthy primary"
                 + " use switchover.")
 public final class FailoverCommand extends PromotionCommand {
-    @Option(names = "--dry-run", description = "Only say who would be promoted, how old its data is and what is lost.")
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Only say who would be promoted, how old its data is and what is lost.")
     boolean dryRun;
 
     /** For picocli. */

@@ -42,11 +42,15 @@ public final class ImportCommand extends ClientCommand {
             description = "redis://HOST:PORT, or rediss:// for TLS. A Sentinel, or any node of a cluster, will do.")
     SourceAddress source;
 
-    @Option(names = "--cut-over", description = "Cut over as soon as all is here, without waiting for Enter.")
+    @Option(
+            names = "--cut-over",
+            fallbackValue = "true",
+            description = "Cut over as soon as all is here, without waiting for Enter.")
     boolean cutOver;
 
     @Option(
             names = "--resume",
+            fallbackValue = "true",
             description = "Go on with an import that has ended in the middle. Keys that the source does not have are"
                     + " deleted.")
     boolean resume;

@@ -20,10 +20,13 @@ abstract class OperationCommand extends ClientCommand {
     private static final Duration REGISTRATION = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(300);
 
-    @Option(names = "--dry-run", description = "Only shows what would be done.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be done.")
     boolean dryRun;
 
-    @Option(names = "--detach", description = "Begins and returns at once, without waiting for the end.")
+    @Option(
+            names = "--detach",
+            fallbackValue = "true",
+            description = "Begins and returns at once, without waiting for the end.")
     boolean detach;
 
     /** The name of the kind of operation in the interface. */

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 
 /** {@code slotkeeper operations}. */
 @Command(name = "operations", description = "Lists the operations, shows one, or steers one.")
@@ -22,16 +23,22 @@ public final class OperationsCommand extends ClientCommand {
 
     /** What to do with the operation; at most one of them. */
     static final class Action {
-        @Option(names = "--pause", description = "Finishes open windows and stands still.")
+        @Option(names = "--pause", fallbackValue = "true", description = "Finishes open windows and stands still.")
         boolean pause;
 
-        @Option(names = "--resume", description = "Goes on after a pause.")
+        @Option(names = "--resume", fallbackValue = "true", description = "Goes on after a pause.")
         boolean resume;
 
-        @Option(names = "--abort", description = "Finishes or takes back open windows and ends.")
+        @Option(
+                names = "--abort",
+                fallbackValue = "true",
+                description = "Finishes or takes back open windows and ends.")
         boolean abort;
 
-        @Option(names = "--follow", description = "Shows its progress until it has ended or is paused.")
+        @Option(
+                names = "--follow",
+                fallbackValue = "true",
+                description = "Shows its progress until it has ended or is paused.")
         boolean follow;
 
         @Option(
@@ -59,15 +66,22 @@ public final class OperationsCommand extends ClientCommand {
         if (action == null) {
             return client.get(path);
         }
-        if (action.follow) {
+        if (isAsked("--follow", action.follow)) {
             return new OperationFollower(client, terminal, output).follow(client.get(path));
         }
-        if (action.abort) {
+        if (isAsked("--abort", action.abort)) {
             return client.delete(path, ANSWER_SLACK);
         }
-        if (action.throttle != null) {
+        if (isAsked("--throttle", action.throttle != null)) {
             return client.post(path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ANSWER_SLACK);
         }
-        return client.post(path + (action.pause ? "/pause" : "/resume"), "{}", ANSWER_SLACK);
+        return client.post(path + (isAsked("--pause", action.pause) ? "/pause" : "/resume"), "{}", ANSWER_SLACK);
+    }
+
+    /** The environment may hold another action, such as a throttle that is meant for moves: one on the command line wins. */
+    private boolean isAsked(String flag, boolean set) {
+        ParseResult given = spec.commandLine().getParseResult();
+        boolean anyGiven = given.matchedOptions().stream().anyMatch(option -> option.group() != null);
+        return set && (!anyGiven || given.hasMatchedOption(flag));
     }
 }

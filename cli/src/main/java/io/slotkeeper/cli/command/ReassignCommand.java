@@ -16,7 +16,7 @@ public final class ReassignCommand extends MaintenanceCommand {
     @Parameters(paramLabel = "SHARD", description = "Shard id, for example s1.")
     String shard;
 
-    @Option(names = "--dry-run", description = "Only says who would get the slots.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only says who would get the slots.")
     boolean dryRun;
 
     @Override

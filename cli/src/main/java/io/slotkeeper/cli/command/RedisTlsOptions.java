@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 public final class RedisTlsOptions {
     @Option(
             names = "--redis-tls",
+            fallbackValue = "true",
             description = "All connections to nodes use TLS; for nodes with tls-port, tls-cluster and tls-replication.")
     boolean redisTls;
 

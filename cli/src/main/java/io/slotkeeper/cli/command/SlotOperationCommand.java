@@ -17,7 +17,10 @@ abstract class SlotOperationCommand extends OperationCommand {
                     "Most keys to move in a second, 0: as many as the nodes have time for. Default: ${DEFAULT-VALUE}.")
     int throttle;
 
-    @Option(names = "--full-speed", description = "Does not give way when clients of the nodes have to wait.")
+    @Option(
+            names = "--full-speed",
+            fallbackValue = "true",
+            description = "Does not give way when clients of the nodes have to wait.")
     boolean fullSpeed;
 
     @Option(

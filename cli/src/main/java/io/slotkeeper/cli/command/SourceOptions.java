@@ -51,11 +51,13 @@ final class SourceOptions {
 
     @Option(
             names = "--source-notifies",
+            fallbackValue = "true",
             description = "For a service that refuses PSYNC and CONFIG: notify-keyspace-events is set to KA there.")
     boolean sourceNotifies;
 
     @Option(
             names = "--writers-stopped",
+            fallbackValue = "true",
             description = "For a service that refuses CONFIG: nobody writes to it any more when the cut-over begins.")
     boolean writersStopped;
 

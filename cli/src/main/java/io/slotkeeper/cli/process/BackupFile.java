@@ -8,6 +8,7 @@ import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.coordinator.consensus.ConsensusOptions;
 import io.slotkeeper.coordinator.consensus.DataDirectoryException;
 import io.slotkeeper.coordinator.consensus.LogBackup;
+import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
 import io.slotkeeper.core.record.ClusterState;
@@ -47,6 +48,9 @@ public final class BackupFile {
                 | IllegalArgumentException
                 | MalformedEncodingException
                 | DataDirectoryException e) {
+            if (e.getCause() instanceof LaterReleaseException) {
+                throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+            }
             throw new CommandFailure(
                     ExitCode.FAILED,
                     file

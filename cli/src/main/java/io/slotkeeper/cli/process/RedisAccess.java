@@ -3,6 +3,7 @@ package io.slotkeeper.cli.process;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.config.SecretFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -41,7 +42,10 @@ public record RedisAccess(Optional<String> user, Optional<String> password, Opti
                             + VARIABLE + ".");
         }
         return new RedisAccess(
-                Optional.ofNullable(user).filter(name -> !name.isEmpty()), password, Optional.ofNullable(file));
+                Optional.ofNullable(user).filter(name -> !name.isEmpty()),
+                password,
+                // A pipe can be read once.
+                Optional.ofNullable(file).filter(Files::isRegularFile));
     }
 
     /**

@@ -154,6 +154,7 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     @Option(
             names = "--tls",
+            fallbackValue = "true",
             description =
                     "Agents and coordinators know each other by certificates, which are made in the data directory.")
     boolean tls;

@@ -96,6 +96,7 @@ public final class CoordinatorCommand extends ServerCommand {
 
     @Option(
             names = "--replace",
+            fallbackValue = "true",
             description =
                     "Stands in for the coordinator of this --id whose data directory is lost for good: takes the log"
                             + " from the others and votes only then. Needs an empty --data-dir and a group of 3 or 5.")
@@ -103,6 +104,7 @@ public final class CoordinatorCommand extends ServerCommand {
 
     @Option(
             names = "--replace-when-empty",
+            fallbackValue = "true",
             description =
                     "As --replace at every start that finds --data-dir empty, and nothing otherwise. Only where a volume"
                             + " comes back whole or is lost for good, as in Kubernetes; needs a group of 3 or 5.")
@@ -110,6 +112,7 @@ public final class CoordinatorCommand extends ServerCommand {
 
     @Option(
             names = "--keep-way-back",
+            fallbackValue = "true",
             description =
                     "Writes nothing that the release before could not read, so that all coordinators can go back to it."
                             + " While one of them has this, what is new in the log waits: declared users, settings and"
@@ -134,6 +137,7 @@ public final class CoordinatorCommand extends ServerCommand {
 
     @Option(
             names = "--adopt",
+            fallbackValue = "true",
             description =
                     "Forms no cluster, and touches no node, until `slotkeeper adopt` or `slotkeeper observe` is run."
                             + " --shards and --replicas count for nothing then.")

@@ -7,6 +7,7 @@ import picocli.CommandLine.Option;
 final class DrillOptions {
     @Option(
             names = "--allow-drills",
+            fallbackValue = "true",
             description =
                     "Let `slotkeeper drill` make faults here on purpose: kill or stop the node's process, end this"
                             + " process. Whoever reaches a coordinator can then do so.")

@@ -51,6 +51,7 @@ final class MigrationFlags {
 
     @Option(
             names = "--migrate-atomic",
+            fallbackValue = "true",
             description =
                     "Let servers that can (Valkey 9, Redis 8.4) move whole slots by themselves: twice as fast with Valkey,"
                             + " and clients of the sender wait longer. Others, and moves with a throttle, have their keys copied.")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.cli.CommandRun;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,34 @@ class ClientCommandsTest {
         CommandRun run = CommandRun.of("drill", word, "--yes", "--coordinator", NOBODY);
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains(text);
+    }
+
+    @Test
+    void aDryRunThatIsAskedForTwiceIsOne() throws IOException {
+        try (FakeCoordinator coordinator = new FakeCoordinator(409, "{}")) {
+            CommandRun.of(
+                    Map.of("SLOTKEEPER_DRY_RUN", "true"),
+                    "remove-shard",
+                    "s3",
+                    "--dry-run",
+                    "--coordinator",
+                    coordinator.url());
+            assertThat(coordinator.requests()).singleElement().asString().containsPattern("dryRun\\W+true");
+        }
+    }
+
+    @Test
+    void anOperationIsPausedWhateverThrottleTheEnvironmentHas() throws IOException {
+        try (FakeCoordinator coordinator = new FakeCoordinator(409, "{}")) {
+            CommandRun.of(
+                    Map.of("SLOTKEEPER_THROTTLE", "5000"),
+                    "operations",
+                    "7",
+                    "--pause",
+                    "--coordinator",
+                    coordinator.url());
+            assertThat(coordinator.requests()).containsExactly("POST /v1/operations/7/pause {}");
+        }
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.slotkeeper.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.CommandRun;
+import io.slotkeeper.cli.process.DefaultLauncher;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +52,20 @@ class ConfigurationTest {
                                 "9003")
                         .err())
                 .contains("http=9003");
+    }
+
+    /** Without a fallback value picocli takes a switch for the opposite of its default, which the environment may have set. */
+    @Test
+    void everySwitchMeansYesWhateverTheEnvironmentSays() {
+        assertThat(new Cli(Map.of(), new DefaultLauncher())
+                        .commandLine().getSubcommands().values().stream()
+                                .flatMap(command -> command.getCommandSpec().options().stream())
+                                .filter(option -> SettingNames.isSetting(option)
+                                        && option.arity().max() == 0))
+                .isNotEmpty()
+                .allSatisfy(option -> assertThat(option.fallbackValue())
+                        .as(option.longestName())
+                        .isEqualTo("true"));
     }
 
     @Test

@@ -47,6 +47,11 @@ final class ServiceEndpoints {
 
     /** As text, so that it passes through whatever files are sent by. */
     private void backup(RoutingContext ctx) {
+        if (!HttpAccess.mayChange(ctx)) {
+            throw new ApiException(
+                    ProblemCode.ADMIN_TOKEN_REQUIRED,
+                    "a backup holds the hashes of declared passwords, so it needs a token that is marked `admin`");
+        }
         ClusterState state = operations.state();
         if (!state.initialized()) {
             throw new ApiException(

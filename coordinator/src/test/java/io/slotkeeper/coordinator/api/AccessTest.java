@@ -82,6 +82,18 @@ class AccessTest {
         }
     }
 
+    /** It holds the hashes of declared passwords. */
+    @Test
+    void aBackupIsNotForReaders() throws IOException {
+        try (RunningApi api = guarded()) {
+            assertThat(api.get("/v1/backup", "Authorization", "Bearer " + READER)
+                            .body())
+                    .contains("ADMIN_TOKEN_REQUIRED");
+            assertThat(api.get("/v1/backup", "Authorization", "Bearer " + ADMIN).statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
     @Test
     void theStreamWantsATokenToo() throws IOException {
         try (RunningApi api = guarded()) {
