@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,60 @@ class ImportGateIT {
         assertThat(atTarget("slow")).isEqualTo("first");
     }
 
+    /** The target holds the hash in another encoding than it came in, which says nothing of clients. */
+    @Test
+    void aKeyThatTheSourceWasToldToKeepIsTheSources() throws IOException {
+        AtomicInteger tries = new AtomicInteger();
+        try (Socket mute = new Socket(
+                InetAddress.getLoopbackAddress(), harness.redis.server(1).port())) {
+            mute.getOutputStream().write("REPLCONF listening-port 7\r\n".getBytes(US_ASCII));
+            assertThat(mute.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
+            mute.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));
+            // For a moment the gate may still take its node for one without replicas.
+            Awaitility.await().until(() -> {
+                try (Sender first = new Sender("{kept}" + tries.incrementAndGet(), hashTable("first"))) {
+                    return first.send().startsWith("-TRYAGAIN");
+                }
+            });
+        }
+        Awaitility.await().until(() -> target.info("replication").contains("connected_slaves:0"));
+
+        try (Sender again = new Sender("{kept}" + tries.get(), hashTable("second"))) {
+            assertThat(again.send()).startsWith("-TRYAGAIN").contains("removed");
+        }
+    }
+
+    /** As when a replica of the source, which had not heard of the deletion, has taken over and has been written to. */
+    @Test
+    void whenNobodyCanTellWhetherClientsHaveChangedTheCopyPeopleDecide() throws IOException {
+        try (Sender first = new Sender("unclear", hashTable("first"))) {
+            assertThat(first.send()).isEqualTo("+OK");
+        }
+
+        try (Sender again = new Sender("unclear", hashTable("second"))) {
+            assertThat(again.send()).startsWith("-BUSYKEY");
+        }
+    }
+
+    @Test
+    void aCopyThatAClientHasChangedCounts() throws IOException {
+        migrate("written", "first");
+        target.asking();
+        target.set("written", "newer");
+
+        migrate("written", "older");
+
+        assertThat(atTarget("written")).isEqualTo("newer");
+    }
+
+    /** A small hash that has been large once. */
+    private static Consumer<String> hashTable(String text) {
+        return key -> {
+            source.hset(key, "field", "x".repeat(1000));
+            source.hset(key, "field", text);
+        };
+    }
+
     private static int gate() {
         return harness.last(1).guarding().importPort();
     }
@@ -113,8 +170,12 @@ class ImportGateIT {
         private final byte[] value;
 
         Sender(String key, String text) throws IOException {
+            this(key, name -> source.set(name, text));
+        }
+
+        Sender(String key, Consumer<String> write) throws IOException {
             this.key = key;
-            source.set(key, text);
+            write.accept(key);
             this.value = source.dump(key);
             target.clusterSetSlotImporting(KeySlot.of(key), harness.id(0).hex());
             socket.setSoTimeout(30_000);

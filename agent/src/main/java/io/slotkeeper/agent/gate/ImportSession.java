@@ -2,6 +2,7 @@ package io.slotkeeper.agent.gate;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
@@ -25,9 +26,11 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * the node already holds the key (BUSYKEY), and that copy is     answer to the source
- * the same, or the one that came in last, unchanged since        TRYAGAIN, after the copy was removed: the source's counts
- * the one that came in last, changed by a client since           OK: the source's is a leftover of its failover
- * of unknown origin                                              BUSYKEY: people decide
+ * the same, or the one that came in last, and was either never   TRYAGAIN, after the copy was removed: the source's counts
+ * acknowledged or is unchanged since
+ * the one that came in last, and either a client has changed     OK: the source's is a leftover of its failover
+ * it for certain or the source sends the same again
+ * anything else                                                  BUSYKEY: people decide
  * </pre>
  *
  * A connection that its source has given up is ended, see {@link SlotSenders}.
@@ -71,11 +74,13 @@ final class ImportSession {
     private boolean abandoned;
 
     private static final class Answer {
+        private final RestoreCommand command;
         private String text;
         /** A replica may not have the key yet. */
         private boolean uncertain;
 
-        Answer(String text) {
+        Answer(RestoreCommand command, String text) {
+            this.command = command;
             this.text = text;
         }
 
@@ -182,7 +187,7 @@ final class ImportSession {
     }
 
     private Answer answer(RestoreCommand command, String text) {
-        Answer answer = new Answer(text);
+        Answer answer = new Answer(command, text);
         if (command.isRestore() && text.equals(OK)) {
             copies.cameIn(command.key(), command.print());
             answer.uncertain = true;
@@ -217,7 +222,11 @@ final class ImportSession {
     private void flush() {
         StringBuilder all = new StringBuilder();
         while (!held.isEmpty() && held.peekFirst().isReady()) {
-            all.append(held.pollFirst().text).append("\r\n");
+            Answer answer = held.pollFirst();
+            if (!abandoned && answer.command.isRestore() && answer.text.equals(OK)) {
+                copies.acknowledged(answer.command.key());
+            }
+            all.append(answer.text).append("\r\n");
         }
         if (all.length() > 0) {
             source.write(Buffer.buffer(all.toString(), StandardCharsets.ISO_8859_1.name()));
@@ -226,22 +235,30 @@ final class ImportSession {
 
     /** The node holds another copy of the key. */
     private Future<String> judge(RestoreCommand command, String busy) {
-        Optional<Fingerprint> known = copies.known(command.key());
+        Optional<KnownCopies.Copy> known = copies.known(command.key());
         return commands.run(List.of(Request.cmd(ASKING), Request.cmd(DUMP).arg(command.key())))
                 .compose(replies -> {
-                    Optional<Buffer> dump = replies.get(1).value().map(value -> value.toBuffer());
-                    Fingerprint here = dump.map(Fingerprint::of).orElse(Fingerprint.NONE);
-                    boolean stray = here.sameValue(command.print())
-                            || known.filter(here::sameValue).isPresent();
                     if (abandoned || !current.test(command.key())) {
                         return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
                     }
-                    if (stray) {
+                    NodeReply dump = replies.get(1);
+                    if (dump.value().isEmpty()) {
+                        return Future.succeededFuture(
+                                dump.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
+                    }
+                    Fingerprint here = Fingerprint.of(dump.value().get().toBuffer());
+                    if (here.sameValue(command.print())
+                            || known.filter(copy -> !copy.acknowledged() || here.sameValue(copy.print()))
+                                    .isPresent()) {
                         return commands.run(List.of(
                                         Request.cmd(ASKING), Request.cmd(DEL).arg(command.key())))
                                 .map("-TRYAGAIN a copy that an interrupted move had left was removed");
                     }
-                    return Future.succeededFuture(known.isPresent() ? OK : busy);
+                    boolean leftover = known.map(KnownCopies.Copy::print)
+                            .filter(came ->
+                                    here.otherValue(came) || command.print().sameValue(came))
+                            .isPresent();
+                    return Future.succeededFuture(leftover ? OK : busy);
                 });
     }
 }

@@ -15,18 +15,29 @@ final class KnownCopies {
     /** How long nobody asks again for a replica once there was none. */
     private static final long ALONE_NANOS = 1_000_000_000;
 
-    private final Map<Buffer, Fingerprint> copies = new LinkedHashMap<>();
+    private final Map<Buffer, Copy> copies = new LinkedHashMap<>();
     private long aloneUntil = System.nanoTime();
+
+    /**
+     * A key as it came in.
+     *
+     * @param acknowledged its source was told so; before that it has kept its own, and no client is sent here
+     */
+    record Copy(Fingerprint print, boolean acknowledged) {}
 
     void cameIn(Buffer key, Fingerprint print) {
         if (key.length() == 0) {
             return;
         }
         copies.remove(key);
-        copies.put(key, print);
+        copies.put(key, new Copy(print, false));
         if (copies.size() > MOST) {
             copies.remove(copies.keySet().iterator().next());
         }
+    }
+
+    void acknowledged(Buffer key) {
+        copies.computeIfPresent(key, (name, copy) -> new Copy(copy.print(), true));
     }
 
     /** Whether the node had no replica a moment ago, so that there is nobody to wait for. */
@@ -39,7 +50,7 @@ final class KnownCopies {
         aloneUntil = System.nanoTime() + (alone ? ALONE_NANOS : 0);
     }
 
-    Optional<Fingerprint> known(Buffer key) {
+    Optional<Copy> known(Buffer key) {
         return Optional.ofNullable(copies.get(key));
     }
 }

@@ -19,7 +19,6 @@ final class RestoreScanner implements CommandScanner.Listener {
     private static final int NAME = 0;
     private static final int KEY = 1;
     private static final int PAYLOAD = 3;
-    private static final int CHECKSUM = 8;
 
     private static final Set<String> OF_MIGRATIONS = Set.of("AUTH", "SELECT", "RESTORE", "RESTORE-ASKING");
 
@@ -31,6 +30,7 @@ final class RestoreScanner implements CommandScanner.Listener {
     private long length;
     private boolean begun;
     private int type;
+    private int format;
     private long tail;
     private byte[] kept = NONE;
     private int keptLength;
@@ -81,8 +81,9 @@ final class RestoreScanner implements CommandScanner.Listener {
             System.arraycopy(bytes, from, kept, keptLength, count);
             keptLength += count;
         }
-        // The last eight bytes, big-endian, whatever chunks they come in.
-        for (int i = Math.max(0, count - CHECKSUM); i < count; i++) {
+        // The last two and eight bytes, big-endian, whatever chunks they come in.
+        for (int i = Math.max(0, count - Fingerprint.FOOTER); i < count; i++) {
+            format = (format << 8 | (int) (tail >>> 56)) & 0xffff;
             tail = tail << 8 | (bytes[from + i] & 0xff);
         }
     }
@@ -98,8 +99,8 @@ final class RestoreScanner implements CommandScanner.Listener {
             print = Fingerprint.NONE;
         } else if (argument == KEY) {
             key = Buffer.buffer(kept);
-        } else if (argument == PAYLOAD && length >= CHECKSUM) {
-            print = new Fingerprint(type, length, tail);
+        } else if (argument == PAYLOAD && length >= Fingerprint.FOOTER) {
+            print = new Fingerprint(type, length, format, tail);
         }
     }
 
