@@ -48,6 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaseGuard implements Guardian {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
     private static final long RETRY_MILLIS = 20;
+    private static final long UNFENCE_AGAIN_MILLIS = 500;
     private static final long LAST_LOOK_MILLIS = 10;
     private static final long NOTE_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
     private static final long HELD_UP_MILLIS = 20;
@@ -300,8 +301,34 @@ public final class LeaseGuard implements Guardian {
     }
 
     private void unfence() {
+        Optional<String> run = run();
         node.runAndRead(List.of(NodeRequests.configSet(NodeSettings.MIN_REPLICAS, settings.unfenced())))
-                .onFailure(e -> LOG.warn("The node's fence could not be lifted: {}", e.getMessage()));
+                .map(replies -> replies.get(0).error())
+                .otherwise(Throwable::toString)
+                .onSuccess(problem -> {
+                    if (!problem.isEmpty()) {
+                        LOG.warn("The node's fence could not be lifted: {}", problem);
+                        unfenceLater(run);
+                    }
+                });
+    }
+
+    /** Without a leader nobody else would. Only for that process, and while it may serve. */
+    private void unfenceLater(Optional<String> run) {
+        vertx.setTimer(UNFENCE_AGAIN_MILLIS, fired -> {
+            if (stopped || keeper.isFenced() || !keeper.guards() || !run.equals(run())) {
+                return;
+            }
+            if (node.state().process() == ProcessState.UP && node.isViewFresh() && keeper.mayServe(System.nanoTime())) {
+                unfence();
+            } else {
+                unfenceLater(run);
+            }
+        });
+    }
+
+    private Optional<String> run() {
+        return node.state().view().map(NodeView::runId);
     }
 
     private void ask(LeaseEffect.Ask ask, Endorser endorser) {

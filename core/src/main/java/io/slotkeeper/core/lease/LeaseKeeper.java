@@ -27,6 +27,8 @@ import java.util.Optional;
  *                           over for more than fence-within     listens first, and fences the node a little later: the keeper
  *                           when that is noticed                was not run in time, see the gap in docs/safety.md
  *                           valid again                         lifts its own fence, never that of a leader
+ * primary that has not      over                                the same fence and kill as without the order
+ * confirmed a leader's fence
  * primary that restarted    not given by a leader since         asks nobody: a replica may hold the data, and only a leader
  * without its data                                              can tell; so the node is fenced until then
  * primary, writes paused    of no matter                        fences the node when the pause was not ended by order: a
@@ -70,6 +72,9 @@ public final class LeaseKeeper {
 
     private Optional<Guard> promotion = Optional.empty();
     private boolean fencedByOrder;
+    /** The node has not confirmed the leader's fence, and may still use the right that it had. */
+    private boolean orderIsOpen;
+
     private long fenceEpoch;
     private final WritePause pause = new WritePause();
     /** The fence stands for a pause that ran out. */
@@ -106,6 +111,7 @@ public final class LeaseKeeper {
             orderedFence(ordered.epoch());
         } else if (event instanceof LeaseEvent.UnfenceOrdered) {
             fencedByOrder = false;
+            orderIsOpen = false;
             fencedByPause = false;
             fencing.end();
         } else if (event instanceof LeaseEvent.Answered answer) {
@@ -113,6 +119,7 @@ public final class LeaseKeeper {
         } else if (event instanceof LeaseEvent.FenceEnded ended) {
             if (ended.done()) {
                 fencing.confirmed();
+                orderIsOpen = false;
             }
         } else if (event instanceof LeaseEvent.Examined examined) {
             examined(examined, now);
@@ -127,6 +134,7 @@ public final class LeaseKeeper {
         // A leader takes the node for its business, so the process that comes after this one must not serve without a
         // lease.
         guards = true;
+        orderIsOpen |= holds && !fencedByOrder && !fencing.isConfirmed();
         fencedByOrder = true;
         fencedByPause = false;
         fenceEpoch = Math.max(fenceEpoch, epoch);
@@ -225,6 +233,7 @@ public final class LeaseKeeper {
         if (!seen.empty()) {
             restarts.holdsAsMuch();
         }
+        orderIsOpen &= !seen.fenced();
         node = seen.id();
         primary = seen.primary();
         if (!primary) {
@@ -247,6 +256,7 @@ public final class LeaseKeeper {
 
     private void gone() {
         holds = false;
+        orderIsOpen = false;
         wasValid = false;
         late = false;
         endorsements.forget();
@@ -291,6 +301,14 @@ public final class LeaseKeeper {
     private void keep(long now) {
         if (pause.isOver(now)) {
             pauseRunsOut(now);
+            return;
+        }
+        if (isGuarded() && orderIsOpen) {
+            if (isValid(now)) {
+                wakeAt(untilNanos);
+            } else {
+                fence(now);
+            }
             return;
         }
         if (!isGuarded() || fencedByOrder) {

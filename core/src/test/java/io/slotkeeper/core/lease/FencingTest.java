@@ -33,6 +33,17 @@ class FencingTest extends KeptNode {
         assertThat(keeper.mayUnfence(3, 110_000_000L)).isTrue();
     }
 
+    /** Writes may stand before the fence, and the leader relies on the end of the lease if it hears nothing more. */
+    @Test
+    void primaryThatHangsBeforeTheLeadersFenceIsKilledWhenItsLeaseIsOver() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        assertThat(step(new LeaseEvent.FenceOrdered(2), 100)).contains(new LeaseEffect.WakeAt(1_000_000_000L));
+        tick(1000);
+
+        assertThat(tick(1125)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
+    }
+
     @Test
     void primaryThatHangsWhenItsPauseRunsOutIsKilled() {
         primary("x", 0);
@@ -167,6 +178,7 @@ class FencingTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.FenceOrdered(2), 100);
+        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", true, true, false), 101);
 
         assertThat(grant(1, "x", 90, 110)).isEmpty();
         assertThat(tick(5000)).isEmpty();
