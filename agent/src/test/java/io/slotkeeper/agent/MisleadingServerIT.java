@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What servers show after a crash is not always what has happened. */
 class MisleadingServerIT {
@@ -92,9 +93,10 @@ class MisleadingServerIT {
     }
 
     /** The agent gives its connection up after 1.5 s here, and every further one sooner. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"600000", "50"})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
-    void aServerThatSpinsIsHungThoughItOutlastsConnections() throws IOException {
+    void aServerThatSpinsIsHungWhetherItIsSilentOrSaysThatItIsBusy(String silentMillis) throws IOException {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
             AgentTiming usual = AgentTiming.defaults();
             harness.startAgent(harness.options(0)
@@ -108,7 +110,7 @@ class MisleadingServerIT {
                             Duration.ofMillis(500))));
             harness.await(0, report -> report.guarding().canKill());
             RedisServer server = harness.redis.server(0);
-            command(server, "CONFIG", "SET", "lua-time-limit", "600000");
+            command(server, "CONFIG", "SET", "lua-time-limit", silentMillis);
 
             try (Socket client = new Socket(server.address().getHost(), server.port())) {
                 client.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -117,6 +119,15 @@ class MisleadingServerIT {
             } finally {
                 server.kill9();
             }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
+    void aServerWhoseTitleNamesNoPortIsFound() {
+        try (AgentHarness harness =
+                AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("set-proc-title no"))) {
+            harness.await(0, report -> report.guarding().canKill());
         }
     }
 

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  * the process is seen to have ended                  as if the connection broke
  * probe answered                                     UP, or LOADING when the node says so
  * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
+ * all probes get -BUSY for hang-after                the same
  * </pre>
  *
  * <p>All on the agent's event loop.
@@ -76,6 +77,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private Optional<Long> brokenAt = Optional.empty();
     /** Why there is no connection; each reason is logged once. */
     private Optional<ConnectFailure> obstacle = Optional.empty();
+
+    /** When the probe was sent that has ended last. */
+    private long lastAskedAt;
 
     private long fullProbeAt;
     /** When an empty node's view of the cluster last changed: it joins, and more follows, of which the light probe shows nothing. */
@@ -216,7 +220,13 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         complete = outcome.complete();
         brokenAt = Optional.empty();
         answered = true;
-        osProcess.answered();
+        if (probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"))) {
+            silence.putOff(lastAskedAt);
+            watchProcess(System.nanoTime());
+        } else {
+            silence.noLongerPutOff();
+            osProcess.answered();
+        }
         if (outcome.complete()) {
             if (probe.claimHold()) {
                 syncGuard.hold().onComplete(answered -> probe.holdEnded());
@@ -275,6 +285,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public void broken() {
         end.disconnected();
+        silence.noLongerPutOff();
         process = ProcessState.UNKNOWN;
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
@@ -348,7 +359,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
         openProbes.addLast(start);
         return way.apply(requests).onComplete(result -> {
-            openProbes.removeFirst();
+            lastAskedAt = openProbes.removeFirst();
             if (result.succeeded()) {
                 listener.probeAnswered(System.nanoTime() - start);
             }
@@ -389,7 +400,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private void replaceIfDead(long now) {
-        if (silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
+        if (!silence.isPutOff()
+                && silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
             silence.abandoned(openProbes.getFirst());
             connection.replace();
         }

@@ -27,6 +27,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     private Optional<NodeConnection> connection = Optional.empty();
     private Promise<Void> ready = Promise.promise();
     private int waiting;
+    private boolean refused;
 
     /** To the agent's own node. Opens nothing yet. */
     public SideConnection(Vertx vertx, AgentOptions options) {
@@ -59,6 +60,10 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
 
     private Future<NodeConnection> open() {
         if (ready.future().succeeded()) {
+            if (refused) {
+                // The server may know the password by now, or the agent have another. What follows stands behind it.
+                logIn();
+            }
             return Future.succeededFuture(connection.orElseThrow());
         }
         if (connection.isEmpty()) {
@@ -87,12 +92,17 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
 
     @Override
     public void connected() {
-        List<Request> login = NodeRequests.login(credentials).stream().toList();
-        Future<List<NodeReply>> done = login.isEmpty()
-                ? Future.succeededFuture()
-                : connection.orElseThrow().run(login);
         Promise<Void> mine = ready;
-        done.onSuccess(replies -> mine.tryComplete());
+        logIn().onSuccess(answered -> mine.tryComplete());
+    }
+
+    private Future<?> logIn() {
+        return NodeRequests.login(credentials)
+                .map(login -> connection
+                        .orElseThrow()
+                        .run(List.of(login))
+                        .onSuccess(replies -> refused = replies.get(0).isError("WRONGPASS")))
+                .orElse(Future.succeededFuture());
     }
 
     @Override

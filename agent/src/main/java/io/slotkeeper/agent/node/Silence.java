@@ -13,6 +13,8 @@ final class Silence {
     private long awakeSinceNanos;
     /** When the question was asked that was open on a connection which has been given up. */
     private OptionalLong abandonedNanos = OptionalLong.empty();
+    /** When the first question was asked of those that were all put off with {@code BUSY}. */
+    private OptionalLong putOffNanos = OptionalLong.empty();
 
     /**
      * @param standstillNanos a time without a call that is no coincidence any more; longer than the time between two probes
@@ -42,9 +44,23 @@ final class Silence {
         abandonedNanos = OptionalLong.empty();
     }
 
-    /** When the oldest question was asked that is still open on a former connection; else the given time. */
+    /** A script keeps the node from all but saying so, which is no answer: it may never end. */
+    void putOff(long askedNanos) {
+        putOffNanos = OptionalLong.of(putOffNanos.orElse(askedNanos));
+    }
+
+    /** The node has said something else, or its connection broke. */
+    void noLongerPutOff() {
+        putOffNanos = OptionalLong.empty();
+    }
+
+    boolean isPutOff() {
+        return putOffNanos.isPresent();
+    }
+
+    /** When the oldest question was asked that is still open on a former connection, or was put off; else the given time. */
     long since(long askedNanos) {
-        return abandonedNanos.orElse(askedNanos);
+        return putOffNanos.orElse(abandonedNanos.orElse(askedNanos));
     }
 
     /** Nanoseconds of silence since a question, at least 0. */

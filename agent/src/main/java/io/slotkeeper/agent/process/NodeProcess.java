@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The node's process, as far as this agent sees it: on the same machine and in the same pid namespace. It is looked up by the
- * pid that the node told, and believed only if its name and command line are those of a server with the node's port, and
- * its start fits the up-time that the node told, or it listens on that port: the up-time is wrong once somebody has set the
- * wall clock. All on the agent's event loop; files are read on a worker.
+ * pid that the node told, and believed only if its name is that of a server, and either its title has the node's port and
+ * its start fits the up-time that the node told, or it listens on that port: the title can be switched off, and the up-time is wrong
+ * once somebody has set the wall clock. All on the agent's event loop; files are read on a worker.
  */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -123,7 +123,7 @@ public final class NodeProcess {
                         .user()
                         .equals(ProcessHandle.current().info().user())
                 || ProcessHandle.current().info().user().filter("root"::equals).isPresent();
-        if (!server || !port || !mine || !(fits(handle.get(), node) || listens(node))) {
+        if (!server || !mine || !((port && fits(handle.get(), node)) || listens(node))) {
             return Optional.empty();
         }
         return ProcessStat.parse(read(node.pid(), "stat"))
