@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.coordinators;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What the coordinators know at one moment.
@@ -23,6 +24,9 @@ public record CoordinatorsView(
         List<Shard> shards,
         List<Node> nodes,
         List<Operation> operations) {
+    /** Diagnoses under which a replica may hold what its primary does not. */
+    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD");
+
     public CoordinatorsView {
         shards = List.copyOf(shards);
         nodes = List.copyOf(nodes);
@@ -41,6 +45,11 @@ public record CoordinatorsView(
         public Shard {
             findings = List.copyOf(findings);
         }
+
+        /** It is formed, not lost, and does not change its primary. */
+        public boolean isActive() {
+            return state.equals("active");
+        }
     }
 
     /**
@@ -54,9 +63,9 @@ public record CoordinatorsView(
      * @param keys that it held when it last answered; 0 when it never has
      */
     public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
-        /** It holds keys that are no shard's, and no copy of a primary's. */
+        /** It holds keys that are no shard's, and no copy of a primary's; a server that is down has them on its volume. */
         public boolean holdsStrayKeys() {
-            return shard.isEmpty() && up && !linkUp && keys > 0;
+            return shard.isEmpty() && !linkUp && keys > 0;
         }
 
         /** Serves as primary, or follows in sync. */
@@ -105,6 +114,15 @@ public record CoordinatorsView(
         return nodes.stream()
                 .filter(node -> node.shard().filter(shard::equals).isPresent())
                 .toList();
+    }
+
+    /** Whether the primary of a shard is known to serve, and to hold all that its replicas do. */
+    public boolean hasSoundPrimary(String shard) {
+        return shards.stream()
+                        .filter(each -> each.id().equals(shard) && each.isActive())
+                        .anyMatch(each -> each.findings().stream()
+                                .noneMatch(finding -> DOUBTS.matcher(finding).lookingAt()))
+                && nodesOf(shard).stream().anyMatch(node -> node.primary() && node.up());
     }
 
     /** The node of an agent. */

@@ -38,10 +38,7 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
             pods.put(number, spec.podsPerShard());
         }
         boolean unformed = !formed && view.isPresent() && view.get().shards().isEmpty();
-        if (unformed) {
-            return pods;
-        }
-        if (!mayShrink()) {
+        if (!unformed && !mayShrink()) {
             redisSets.forEach(set -> pods.merge(number(set), set.getSpec().getReplicas(), Math::max));
         }
         view.ifPresent(known -> needed(known).forEach((number, needed) -> pods.merge(number, needed, Math::max)));

@@ -6,14 +6,10 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
 import io.slotkeeper.k8s.roll.ShardPods.Pod;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether the data is safe while a pod that runs is replaced, by what the coordinators say. Pure. */
 record ShardSafety(CoordinatorsView view) {
-    /** Diagnoses under which a replica may hold what its primary does not. */
-    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD");
-
     /** Why no pod of these is touched; absent when all is well with their shards. */
     Optional<String> whyUnsafe(ShardPods set) {
         List<Node> nodes = set.pods().stream()
@@ -26,7 +22,7 @@ record ShardSafety(CoordinatorsView view) {
     }
 
     private Stream<String> troubles(Shard shard) {
-        if (!isActive(shard)) {
+        if (!shard.isActive()) {
             return Stream.of("shard " + shard.id() + " is " + shard.state());
         }
         return Stream.concat(
@@ -39,17 +35,10 @@ record ShardSafety(CoordinatorsView view) {
     /** Why a pod that is neither ready nor the primary has to stay; absent when it holds nothing that others lack. */
     Optional<String> whyNeeded(Pod pod) {
         return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
-                .filter(shard -> !hasSoundPrimary(shard))
+                .filter(shard -> !view.hasSoundPrimary(shard.id()))
                 .findFirst()
                 .map(shard -> "the primary of shard " + shard.id() + " is not known to serve, so " + pod.name()
                         + " may hold the only copy: see slotkeeper status, and delete the pod if it does not")));
-    }
-
-    private boolean hasSoundPrimary(Shard shard) {
-        return isActive(shard)
-                && view.nodesOf(shard.id()).stream().anyMatch(node -> node.primary() && node.up())
-                && shard.findings().stream()
-                        .noneMatch(finding -> DOUBTS.matcher(finding).lookingAt());
     }
 
     /** As after coordinators were restored from a backup that is older than the node's shard. */
@@ -62,9 +51,5 @@ record ShardSafety(CoordinatorsView view) {
 
     private Stream<Shard> shardOf(Node node) {
         return view.shards().stream().filter(shard -> node.shard().equals(Optional.of(shard.id())));
-    }
-
-    private static boolean isActive(Shard shard) {
-        return shard.state().equals("active");
     }
 }

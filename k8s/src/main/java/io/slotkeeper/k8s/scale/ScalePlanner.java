@@ -19,7 +19,8 @@ import java.util.Optional;
  * 2 a StatefulSet whose pods are in no shard becomes one (add-shard), when all its pods are there
  * 3 a pod that is in no shard joins that of its StatefulSet (add-replica)
  * 4 a shard of a StatefulSet that is too much is removed (remove-shard), the last one first
- * 5 a pod with too high an ordinal leaves its shard (remove-replica), after a switchover when it is the primary
+ * 5 a pod with too high an ordinal leaves its shard (remove-replica), after a switchover when it is the primary;
+ *   not while the primary is in doubt, since the pod's volume goes with it
  * 6 a pod that is too much and still holds keys blocks
  * </pre>
  *
@@ -41,7 +42,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
     /** What to do next, with the StatefulSets that are there. */
     public Scale plan(List<RedisSet> sets) {
         if (view.shards().isEmpty()) {
-            return Scale.NONE;
+            return staying(sets).orElse(Scale.NONE);
         }
         Optional<Operation> running =
                 view.operations().stream().filter(Operation::isUnderWay).findFirst();
@@ -141,10 +142,23 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             }
             Optional<Node> primary = leaving.stream().filter(Node::primary).findFirst();
             List<String> names = leaving.stream().map(Node::agent).toList();
-            return Optional.of(primary.map(node -> handOver(node, names))
-                    .orElseGet(() -> Scale.step(new Begin(REMOVE_REPLICA, "", names), names + " leave their shard")));
+            return primary.map(node -> handOver(node, names))
+                    .or(() -> lastCopy(leaving))
+                    .or(() -> Optional.of(
+                            Scale.step(new Begin(REMOVE_REPLICA, "", names), names + " leave their shard")));
         }
         return Optional.empty();
+    }
+
+    /** The coordinators let a replica go that is down, whatever it holds: they count on its disk to stay. */
+    private Optional<Scale> lastCopy(List<Node> leaving) {
+        return leaving.stream()
+                .filter(node -> !view.hasSoundPrimary(node.shard().orElseThrow()))
+                .findFirst()
+                .map(node -> Scale.blocked(
+                        "ShardNotSafe",
+                        "the primary of shard " + node.shard().orElseThrow() + " is not known to serve, so "
+                                + node.agent() + " may hold the only copy, and stays: see slotkeeper status"));
     }
 
     /** Rule 6. */
@@ -155,11 +169,12 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .flatMap(pod -> view.node(pod.name()).stream())
                 .filter(Node::holdsStrayKeys)
                 .findFirst()
-                .map(node -> Scale.blocked(
-                        "KeysInNoShard",
-                        node.agent()
-                                + " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
-                                + " them, run FLUSHALL there, or CLUSTER RESET on a replica"));
+                .map(
+                        node -> Scale.blocked(
+                                "KeysInNoShard",
+                                node.agent()
+                                        + " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
+                                        + " them, run FLUSHALL there, or CLUSTER RESET on a replica, or delete the volume claim and the pod"));
     }
 
     private Scale handOver(Node primary, List<String> leaving) {

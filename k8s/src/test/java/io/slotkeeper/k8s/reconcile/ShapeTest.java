@@ -1,0 +1,41 @@
+package io.slotkeeper.k8s.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.k8s.Clusters;
+import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
+import io.slotkeeper.k8s.render.ResourceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ShapeTest {
+    /** Without a map, as when a cluster is made again of the volumes of its Redis pods alone. */
+    @ParameterizedTest
+    @CsvSource({
+        // map, up, follows, keys, pods
+        "false, true,  false, 7, 2",
+        "false, false, false, 7, 2",
+        "false, true,  true,  7, 1",
+        "false, true,  false, 0, 1",
+        "true,  true,  false, 7, 2",
+        "true,  false, false, 7, 2",
+        "true,  false, true,  7, 1",
+        "true,  false, false, 0, 1"
+    })
+    void aPodInNoShardThatIsTooMuchStaysWhileItHasKeysOfItsOwn(
+            boolean map, boolean up, boolean follows, long keys, int pods) {
+        RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
+        List<Shard> shards = map ? List.of(new Shard("s1", "active", 16_384, List.of())) : List.of();
+        Node node = new Node("demo-shard-0-1", Optional.empty(), false, up, follows, keys);
+        CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, map, "", shards, List.of(node), List.of());
+
+        assertThat(Shape.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(), Optional.of(view), map))
+                .isEqualTo(Map.of(0, pods));
+    }
+}

@@ -1,0 +1,55 @@
+package io.slotkeeper.k8s.scale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One shard of two pods is to have one. The other's volume goes with it. */
+class ScalePlannerTest {
+    private static final String STAYS = "demo-shard-0-0";
+    private static final String GOES = "demo-shard-0-1";
+
+    @ParameterizedTest
+    @CsvSource({
+        "active, true,  ,                        remove-replica",
+        "active, true,  REPLICA_DOWN,            remove-replica",
+        "active, false, ,                        ShardNotSafe",
+        "active, true,  PRIMARY_RESTARTED_EMPTY, ShardNotSafe",
+        "active, true,  COPY_WITHHELD,           ShardNotSafe",
+        "lost,   true,  ,                        ShardNotSafe"
+    })
+    void aReplicaThatIsDownLeavesOnlyWhileItsPrimaryServes(
+            String state, boolean primaryUp, String finding, String expected) {
+        Shard shard = new Shard("s1", state, 16_384, finding == null ? List.of() : List.of(finding + ": so it is"));
+        List<Node> nodes = List.of(
+                new Node(STAYS, Optional.of("s1"), true, primaryUp, false, 0),
+                new Node(GOES, Optional.of("s1"), false, false, false, 7));
+
+        assertThat(next(List.of(shard), nodes)).isEqualTo(expected);
+    }
+
+    @Test
+    void keysInNoShardBlockWithoutAMapToo() {
+        assertThat(next(List.of(), List.of(new Node(GOES, Optional.empty(), false, true, false, 7))))
+                .isEqualTo("KeysInNoShard");
+    }
+
+    /** The kind of the operation that is begun, or the reason why none is. */
+    private static String next(List<Shard> shards, List<Node> nodes) {
+        CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
+        RedisSet set = new RedisSet(0, 2, List.of(new RedisSet.Pod(STAYS, 0, true), new RedisSet.Pod(GOES, 1, false)));
+        Scale scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
+        return scale.step()
+                .map(step -> ((Scale.Begin) step).kind())
+                .or(() -> scale.blocked().map(Scale.Blocked::reason))
+                .orElse("nothing");
+    }
+}
