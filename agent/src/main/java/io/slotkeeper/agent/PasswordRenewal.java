@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.bus.line.Rhythm;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -11,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks again and again whether the password has been changed: connections that are open go on without it, and the next one needs the new
- * one. The node is told too, so that it can copy its primary. All on the agent's event loop.
+ * one. It is taken once the node accepts it, since the file may change before the node does. The node is told too, so that it can copy its
+ * primary. All on the agent's event loop.
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
@@ -19,14 +21,15 @@ final class PasswordRenewal {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final Secret password;
+    private final Credentials credentials;
+    private boolean looking;
     private String refusal = "";
     private Optional<Rhythm> rhythm = Optional.empty();
 
     PasswordRenewal(Vertx vertx, NodeWatch node, Credentials credentials) {
         this.vertx = vertx;
         this.node = node;
-        this.password = credentials.password();
+        this.credentials = credentials;
     }
 
     void start() {
@@ -38,14 +41,14 @@ final class PasswordRenewal {
     }
 
     private void look() {
-        vertx.executeBlocking(password::renew, false)
-                .onSuccess(changed -> {
-                    refusal = "";
-                    if (changed) {
-                        LOG.info("The password has changed; new connections log in with it");
-                        tellNode();
-                    }
-                })
+        if (looking) {
+            return;
+        }
+        looking = true;
+        vertx.executeBlocking(credentials.password()::successor, false)
+                .compose(next -> next.map(this::takeIfAccepted).orElseGet(Future::succeededFuture))
+                .onComplete(ended -> looking = false)
+                .onSuccess(done -> refusal = "")
                 .onFailure(failure -> {
                     String why = String.valueOf(failure.getMessage());
                     if (!refusal.equals(why)) {
@@ -55,8 +58,23 @@ final class PasswordRenewal {
                 });
     }
 
+    /** A connection whose {@code AUTH} is refused stays logged in as it was. */
+    private Future<Void> takeIfAccepted(Secret next) {
+        return node.run(NodeRequests.login(new Credentials(credentials.user(), next)))
+                .compose(reply -> {
+                    if (reply.isError()) {
+                        return Future.failedFuture(
+                                "the node refuses the new one, which is tried again: " + reply.error());
+                    }
+                    credentials.password().become(next);
+                    LOG.info("The password has changed; new connections log in with it");
+                    tellNode();
+                    return Future.succeededFuture();
+                });
+    }
+
     private void tellNode() {
-        node.run(NodeRequests.configSet("masterauth", password.reveal()))
+        node.run(NodeRequests.configSet("masterauth", credentials.password().reveal()))
                 .onSuccess(this::told)
                 .onFailure(lost -> LOG.debug("The node is not there; it is told when it is configured"));
     }

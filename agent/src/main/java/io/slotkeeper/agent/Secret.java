@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A password, which may change. Nothing prints it: {@link #toString()} is {@code ***}. Safe for any thread. */
@@ -25,7 +26,7 @@ public final class Secret {
     }
 
     /**
-     * A value that is asked for again by {@link #renew()}.
+     * A value that is asked for again by {@link #successor()}.
      *
      * @param source says the present value; may block, and throw when there is none
      */
@@ -34,15 +35,17 @@ public final class Secret {
     }
 
     /**
-     * Asks the source again; what it throws is passed on, and the value stays. Blocks.
+     * Asks the source again; what it throws is passed on. The value stays. Blocks.
      *
-     * @return whether the value is another one now
+     * @return what the source says, when that is another value
      */
-    public boolean renew() {
-        String now = source.get();
-        boolean changed = !now.equals(value);
-        value = now;
-        return changed;
+    Optional<Secret> successor() {
+        return Optional.of(of(source.get())).filter(now -> !now.equals(this));
+    }
+
+    /** Has the value of the other one from now on. */
+    void become(Secret successor) {
+        value = successor.value;
     }
 
     /**

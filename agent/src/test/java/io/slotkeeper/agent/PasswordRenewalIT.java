@@ -1,5 +1,7 @@
 package io.slotkeeper.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.RedisBinary;
@@ -18,26 +20,54 @@ class PasswordRenewalIT {
     private static final String NEW = "new-for-test";
 
     @Test
-    void theNextConnectionLogsInWithTheNewPassword(@TempDir Path dir) throws IOException {
+    void aNewPasswordIsUsedOnceTheNodeTakesIt(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD + "\n");
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address(), Optional.of(OLD))) {
             harness.startAgent(
                     harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
-            probe.command("ACL", "SETUSER", "default", ">" + NEW);
-            Files.writeString(file, NEW + "\r\n");
-            Awaitility.await().until(() -> String.valueOf(probe.command("CONFIG", "GET", "masterauth"))
-                    .contains(NEW));
 
+            Files.writeString(file, NEW + "\r\n");
+            Awaitility.await()
+                    .until(() -> hasRefusedALogin(probe) || masterauth(probe).contains(NEW));
+            assertThat(masterauth(probe)).doesNotContain(NEW);
+            logsInAgain(harness, probe);
+
+            probe.command("ACL", "SETUSER", "default", ">" + NEW);
+            Awaitility.await().until(() -> masterauth(probe).contains(NEW));
             probe.command("ACL", "SETUSER", "default", "<" + OLD);
-            probe.command("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
-            long broken = harness.last(0).sequence();
-            harness.await(
-                    0,
-                    report -> report.sequence() > broken + 5
-                            && report.process() == ProcessState.UP
-                            && report.problem() == NodeProblem.NONE);
+            logsInAgain(harness, probe);
         }
+    }
+
+    @Test
+    void anAgentThatIsLockedOutTakesTheCorrectedPassword(@TempDir Path dir) throws IOException {
+        Path file = Files.writeString(dir.resolve("password"), OLD);
+        try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(NEW))) {
+            harness.startAgent(
+                    harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
+            harness.await(0, report -> report.problem() != NodeProblem.NONE);
+            Files.writeString(file, NEW);
+            harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
+        }
+    }
+
+    private static boolean hasRefusedALogin(RedisProbe probe) {
+        return String.valueOf(probe.command("INFO", "errorstats")).contains("WRONGPASS");
+    }
+
+    private static String masterauth(RedisProbe probe) {
+        return String.valueOf(probe.command("CONFIG", "GET", "masterauth"));
+    }
+
+    private static void logsInAgain(AgentHarness harness, RedisProbe probe) {
+        probe.command("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
+        long broken = harness.last(0).sequence();
+        harness.await(
+                0,
+                report -> report.sequence() > broken + 5
+                        && report.process() == ProcessState.UP
+                        && report.problem() == NodeProblem.NONE);
     }
 }

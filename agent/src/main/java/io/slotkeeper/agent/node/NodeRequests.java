@@ -31,11 +31,14 @@ public final class NodeRequests {
 
     /** {@code AUTH}; empty when no password is known. */
     public static Optional<Request> login(Optional<Credentials> credentials) {
-        return credentials.map(login -> {
-            List<String> words = new ArrayList<>(login.user().stream().toList());
-            words.add(login.password().reveal());
-            return of("AUTH", words);
-        });
+        return credentials.map(NodeRequests::login);
+    }
+
+    /** {@code AUTH}. */
+    public static Request login(Credentials credentials) {
+        List<String> words = new ArrayList<>(credentials.user().stream().toList());
+        words.add(credentials.password().reveal());
+        return of("AUTH", words);
     }
 
     /** {@code CONFIG SET}. */
