@@ -11,16 +11,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
- * Which coordinators get a changed template now. Their StatefulSet replaces one after the other, each when those before it are
- * ready. That would last for ever where the old template cannot start, or where a new group waits for all of its members: such
- * pods are replaced here, at any time. Pure.
+ * Which coordinators get a changed template now. Their StatefulSet replaces one after the other from the last, each when those of
+ * higher ordinals are ready. It does not look at the lower ones, so it is stopped while one of those is away. And it would wait for ever
+ * where the old template cannot start, or where a new group waits for all of its members: such pods are replaced here, at any time. Pure.
  *
  * @param pods of coordinators
+ * @param count how many there are to be
  * @param formed whether the cluster was ever seen with a slot map: until then a coordinator that is not ready has nothing to lose
  */
-record CoordinatorRestarts(List<Pod> pods, boolean formed) {
+record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     private boolean runs(Pod pod) {
         return formed ? !PodTrouble.cannotStart(pod) : LivePods.isReady(pod);
     }
@@ -32,11 +34,30 @@ record CoordinatorRestarts(List<Pod> pods, boolean formed) {
         return running;
     }
 
+    /** Whether the StatefulSet must restart none, also not for {@code kubectl rollout restart}. For the last one it waits by itself. */
+    boolean mustWait() {
+        return formed && away().stream().anyMatch(ordinal -> ordinal < count - 1);
+    }
+
+    /** Ordinals of those that are missing, ending or not ready. */
+    private List<Integer> away() {
+        return IntStream.range(0, count)
+                .filter(ordinal -> pods.stream()
+                        .noneMatch(pod -> ordinal(pod) == ordinal && LivePods.isReady(pod) && !isEnding(pod)))
+                .boxed()
+                .toList();
+    }
+
+    /** The others would wait for it for ever, and have their majority without it. */
+    private boolean aloneHoldsUp(Pod pod) {
+        return mustWait() && away().equals(List.of(ordinal(pod)));
+    }
+
     /** Pods to delete, so that they come back as this StatefulSet of the API server says. */
     List<ReplacePod> replaced(StatefulSet set) {
         return pods.stream()
-                .filter(pod -> isOutdated(pod, set) && !runs(pod) && ordinal(pod) >= partition(set))
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> isOutdated(pod, set) && !isEnding(pod) && ordinal(pod) >= partition(set))
+                .filter(pod -> !runs(pod) || aloneHoldsUp(pod))
                 .map(pod -> new ReplacePod(
                         pod.getMetadata().getName(), pod.getMetadata().getUid()))
                 .toList();
@@ -44,6 +65,21 @@ record CoordinatorRestarts(List<Pod> pods, boolean formed) {
 
     /** Why pods stay outdated. */
     Optional<Blocked> blocked(StatefulSet set) {
+        return outsideWindow(set).or(() -> behindOneThatIsAway(set));
+    }
+
+    private Optional<Blocked> behindOneThatIsAway(StatefulSet set) {
+        return away().stream()
+                .filter(away -> formed && pods.stream().anyMatch(pod -> ordinal(pod) > away && isOutdated(pod, set)))
+                .findFirst()
+                .map(
+                        away -> new Blocked(
+                                Reason.CoordinatorAway,
+                                set.getMetadata().getName() + "-" + away
+                                        + " is not ready, and no other coordinator is restarted until it is: see kubectl describe pod"));
+    }
+
+    private Optional<Blocked> outsideWindow(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> isOutdated(pod, set) && ordinal(pod) < partition(set))
                 .findFirst()
@@ -61,6 +97,10 @@ record CoordinatorRestarts(List<Pod> pods, boolean formed) {
                         .getMetadata()
                         .getAnnotations()
                         .get(ResourceNames.RENDERED));
+    }
+
+    private static boolean isEnding(Pod pod) {
+        return pod.getMetadata().getDeletionTimestamp() != null;
     }
 
     private static int partition(StatefulSet set) {

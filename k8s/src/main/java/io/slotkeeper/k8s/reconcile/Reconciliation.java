@@ -161,7 +161,8 @@ final class Reconciliation {
                 applier.configMap(names.namespace(), names.nodes()),
                 sets);
         Directives directives = settings.declare();
-        CoordinatorRestarts restarts = new CoordinatorRestarts(pods(ResourceNames.COORDINATOR), formed);
+        CoordinatorRestarts restarts = new CoordinatorRestarts(
+                pods(ResourceNames.COORDINATOR), spec.coordinators().count(), formed);
         List<HasMetadata> wanted = Rendering.of(new Request(
                 cluster,
                 images,
@@ -170,6 +171,7 @@ final class Reconciliation {
                 password.map(PasswordSecret::digest).orElse(""),
                 windowOpen(),
                 restarts.running(),
+                restarts.mustWait(),
                 claimSize(sets)));
         List<HasMetadata> usual = wanted.stream()
                 .filter(resource -> !(resource instanceof GenericKubernetesResource))
@@ -250,7 +252,7 @@ final class Reconciliation {
         restarts.replaced(set).stream()
                 .filter(pod -> applier.replace(pod, names.namespace()))
                 .forEach(pod -> tell(
-                        "PodReplaced", "pod " + pod.pod() + " cannot start and was deleted, to come back changed"));
+                        "PodReplaced", "pod " + pod.pod() + " does not serve and was deleted, to come back changed"));
     }
 
     /** A Secret of the spec; when it cannot be used the report says why. */

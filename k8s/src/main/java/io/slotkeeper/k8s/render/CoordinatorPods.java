@@ -72,14 +72,19 @@ final class CoordinatorPods {
 
     /**
      * Outside the maintenance windows the pods that run stay what they were, also when they come back. Those of higher ordinals
-     * cannot start: they follow the template.
+     * cannot start: they follow the template. While one is away the StatefulSet restarts none, and what comes back is new: a
+     * partition would do the first, but keep that pod what it was.
      */
     private StatefulSetUpdateStrategy strategy(String digest) {
+        int partition = request.windowOpen() ? 0 : firstThatFollows(digest);
+        if (partition == 0 && request.coordinatorAway()) {
+            return new StatefulSetUpdateStrategyBuilder().withType("OnDelete").build();
+        }
         StatefulSetUpdateStrategy strategy =
                 new StatefulSetUpdateStrategyBuilder().withType("RollingUpdate").build();
         if (!request.windowOpen()) {
             strategy.setRollingUpdate(new RollingUpdateStatefulSetStrategyBuilder()
-                    .withPartition(firstThatFollows(digest))
+                    .withPartition(partition)
                     .build());
         }
         return strategy;

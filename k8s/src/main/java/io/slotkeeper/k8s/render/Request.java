@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * @param secretDigest of the password's Secret; empty without one
  * @param windowOpen whether changes may be rolled out at this time
  * @param runningCoordinators those that are restarted in a window only: by ordinal, what their pods were rendered from
+ * @param coordinatorAway whether their StatefulSet must restart none, since that could cost the majority
  * @param claimSize what StatefulSets ask for as volumes of Redis pods; that of the spec, or of those that are there
  */
 public record Request(
@@ -26,6 +27,7 @@ public record Request(
         String secretDigest,
         boolean windowOpen,
         SortedMap<Integer, String> runningCoordinators,
+        boolean coordinatorAway,
         String claimSize) {
     /** The size that the spec asks for. */
     public static Request ofSpec(RedisCluster cluster, Images images, String secretDigest) {
@@ -40,6 +42,7 @@ public record Request(
                 secretDigest,
                 true,
                 new TreeMap<>(),
+                false,
                 spec.storage() == null ? "" : spec.storage().size());
     }
 

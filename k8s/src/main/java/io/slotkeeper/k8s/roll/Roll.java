@@ -49,6 +49,8 @@ public record Roll(List<Action> actions, List<UpdateStep> steps, Optional<Blocke
         StepTimedOut,
         /** No coordinator answers, or none leads. */
         CoordinatorsUnreachable,
+        /** A coordinator is not ready, so no other is restarted. */
+        CoordinatorAway,
         /** It is not the time. */
         OutsideMaintenanceWindow,
         /** The coordinators have a diagnosis, or a pod is not ready. */

@@ -1,0 +1,55 @@
+package io.slotkeeper.k8s.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.slotkeeper.k8s.FakeCoordinators;
+import org.junit.jupiter.api.Test;
+
+/** A StatefulSet that rolls takes its last pod whether those before it are there or not. */
+class CoordinatorRollTest extends LooksAtACluster {
+    private static final String FIRST = "demo-coordinator-0";
+    private static final String SMALL = "shards: 1\nreplicasPerShard: 0\n";
+
+    @Test
+    void theRollWaitsForACoordinatorThatIsAwayAndChangesThatOneFirst() {
+        coordinators = new FakeCoordinators("demo", 1, 1);
+        user(SMALL);
+        look();
+        pods.run();
+        pods.breakPod(FIRST);
+        first().delete();
+        pods.run();
+
+        user(SMALL + "coordinators: {image: 'coordinator:2'}");
+        look();
+        assertThat(strategy()).isEqualTo("OnDelete");
+        look();
+        assertThat(status("UpdateBlocked")).isEqualTo("True CoordinatorAway");
+
+        pods.mendPod(FIRST);
+        pods.run();
+        look();
+        Pod back = first().require();
+        assertThat(back.getSpec().getContainers().get(0).getImage()).isEqualTo("coordinator:2");
+        assertThat(strategy()).isEqualTo("RollingUpdate");
+        assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
+    }
+
+    private PodResource first() {
+        return api.client().pods().inNamespace("ns").withName(FIRST);
+    }
+
+    private String strategy() {
+        return api.client()
+                .apps()
+                .statefulSets()
+                .inNamespace("ns")
+                .withName("demo-coordinator")
+                .require()
+                .getSpec()
+                .getUpdateStrategy()
+                .getType();
+    }
+}
