@@ -33,6 +33,8 @@ final class StatusReport {
     private Optional<String> stopped = Optional.empty();
     private Optional<String> unreachable = Optional.empty();
     private boolean rolling;
+    private boolean rollBlocked;
+    private String rollingText = "";
     private boolean scaling;
     private String scalingText = "";
 
@@ -87,13 +89,8 @@ final class StatusReport {
     void rolling(Roll roll) {
         rolling = roll.outdated() > 0 || !roll.steps().isEmpty();
         roll.blocked().ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text()));
-        if (rolling) {
-            conditions.set(
-                    ConditionType.Progressing,
-                    true,
-                    "RollingUpdate",
-                    roll.outdated() + " pods are still to be replaced");
-        }
+        rollBlocked = roll.blocked().isPresent();
+        rollingText = roll.outdated() + " pods are still to be replaced";
     }
 
     void steps(List<UpdateStep> now) {
@@ -125,12 +122,11 @@ final class StatusReport {
                 .orElseGet(() -> unreachable.orElse("no coordinator has an address yet"));
         boolean serves = view.filter(CoordinatorsView::ready).isPresent();
         conditions.set(ConditionType.Ready, serves, serves ? "AllShardsServe" : notReadyReason(), text);
+        String trouble = missing.map(why -> "; " + why).orElse("");
         if (scaling) {
-            conditions.set(
-                    ConditionType.Progressing,
-                    true,
-                    "Scaling",
-                    missing.map(why -> scalingText + "; " + why).orElse(scalingText));
+            conditions.set(ConditionType.Progressing, true, "Scaling", scalingText + trouble);
+        } else if (rolling) {
+            conditions.set(ConditionType.Progressing, true, "RollingUpdate", rollingText + trouble);
         }
         if (stopped.isPresent()) {
             return;
@@ -142,8 +138,9 @@ final class StatusReport {
         if (view.isEmpty() && formed) {
             conditions.set(ConditionType.Degraded, true, "CoordinatorsUnreachable", text);
         }
+        boolean disturbedOnPurpose = scaling || (rolling && !rollBlocked);
         view.flatMap(StatusReport::firstFinding)
-                .filter(finding -> !rolling && !scaling)
+                .filter(finding -> !disturbedOnPurpose)
                 .ifPresent(finding -> conditions.set(ConditionType.Degraded, true, "ShardsNotWell", finding));
     }
 

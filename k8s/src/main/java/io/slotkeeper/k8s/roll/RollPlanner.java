@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * 6 then the old primary, a replica now, is replaced
  * </pre>
  *
+ * A roll that stands is blocked, with the reason, unless a replaced pod still has time to come back.
  * Everything is decided from what is there, so it goes on after the operator was away. Pure.
  */
 public final class RollPlanner {
@@ -67,7 +68,7 @@ public final class RollPlanner {
         int outdated = (int) sets.stream()
                 .flatMap(set -> set.pods().stream().filter(set::isOutdated))
                 .count();
-        if (outdated > 0) {
+        if (outdated > 0 || open.stream().anyMatch(this::isLate)) {
             decide(sets, open);
         }
         return new Roll(actions, open, blocked, outdated);
@@ -125,7 +126,15 @@ public final class RollPlanner {
         }
         if (!actions.isEmpty() || !open.isEmpty()) {
             blocked = Optional.empty();
+        } else {
+            sets.stream().filter(set -> !set.isSettled()).findFirst().ifPresent(this::waitFor);
         }
+    }
+
+    private void waitFor(ShardPods set) {
+        block(
+                Reason.ShardNotSafe,
+                set.name() + " has a pod that is missing, not ready or not in sync: see kubectl describe pod");
     }
 
     /** Rule 2. */
@@ -141,9 +150,7 @@ public final class RollPlanner {
                 .ifPresentOrElse(
                         pod -> safety().whyNeeded(pod)
                                 .ifPresentOrElse(why -> block(Reason.ShardNotSafe, why), () -> replace(pod)),
-                        () -> block(
-                                Reason.ShardNotSafe,
-                                set.name() + " has a pod that is not ready or not in sync: see kubectl describe pod"));
+                        () -> waitFor(set));
     }
 
     private static boolean isStarting(ShardPods set, Pod pod) {
