@@ -11,8 +11,10 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.FormationPlacement;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
+import io.slotkeeper.core.record.SizeChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +22,8 @@ import java.util.Map;
 
 /**
  * Makes a cluster of the registered nodes: plans the shards once enough usable nodes are there, and calls a shard formed
- * once all its nodes report what the plan says. What is done to the nodes in between is the reconciler's work.
+ * once all its nodes report what the plan says. What is done to the nodes in between is the reconciler's work. Until the shards
+ * are planned, the size is the one that the leader was started with.
  */
 public final class Formation {
     private final LoopContext context;
@@ -35,6 +38,11 @@ public final class Formation {
             return;
         }
         ClusterSettings settings = context.state().settings().orElseThrow();
+        if (!settings.equals(context.options().wanted()) && context.isReadable(RecordType.SIZE_CHANGED)) {
+            context.propose(
+                    new SizeChanged(context.options().wanted(), context.now().epochMillis()));
+            return;
+        }
         List<Node> usable = usableNodes();
         if (usable.size() >= settings.nodes()) {
             if (context.isOutranked()) {

@@ -38,11 +38,11 @@ public final class Registration {
         this.context = context;
     }
 
-    /** The settings in the log win over those of the command line; say so when they differ. */
+    /** Once there are shards the settings in the log win over those of the command line; say so when they differ. */
     public void compareSettings() {
         ClusterSettings inLog = context.state().settings().orElseThrow();
         ClusterSettings wanted = context.options().wanted();
-        if (!context.options().adopt() && !inLog.equals(wanted)) {
+        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !inLog.equals(wanted)) {
             context.emit(new Effect.Note(
                     Level.WARNING,
                     "",

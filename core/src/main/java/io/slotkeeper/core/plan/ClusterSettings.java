@@ -1,7 +1,7 @@
 package io.slotkeeper.core.plan;
 
 /**
- * What the user wants the cluster to be. Fixed in the log when the cluster is initialised.
+ * What the user wants the cluster to be. Fixed in the log when its shards are planned.
  *
  * @param shards 1 to 500
  * @param replicas replicas per shard, 0 to 5

@@ -24,6 +24,7 @@ public enum RecordType {
     DECISION_NOTED(8, DecisionNoted.class),
     PUBLISH_TIMED(9, PublishTimed.class),
     LEADER_PRESENT(10, LeaderPresent.class),
+    SIZE_CHANGED(11, SizeChanged.class, 1),
     OPERATION_STARTED(30, OperationStarted.class),
     OPERATION_CHANGED(31, OperationChanged.class),
     OPERATION_TUNED(32, OperationTuned.class),

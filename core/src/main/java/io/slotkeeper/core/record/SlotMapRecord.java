@@ -9,6 +9,7 @@ package io.slotkeeper.core.record;
 public sealed interface SlotMapRecord
         permits ClusterInitialized,
                 NodeRegistered,
+                SizeChanged,
                 ShardsPlanned,
                 ShardFormed,
                 PrimaryElected,

@@ -70,6 +70,7 @@ class GoldenFilesTest {
     static List<SlotMapRecord> records() {
         return List.of(
                 new ClusterInitialized("c-1", new ClusterSettings(3, 1), AT),
+                new SizeChanged(new ClusterSettings(2, 0), AT),
                 new NodeRegistered(node(1), AT),
                 new ShardsPlanned(List.of(Samples.s1(), Samples.s2()), AT),
                 new ShardFormed("s1", 812, AT),

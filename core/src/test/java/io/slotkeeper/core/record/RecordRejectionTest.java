@@ -30,6 +30,7 @@ class RecordRejectionTest {
                         registered(),
                         new ClusterInitialized("c-2", new ClusterSettings(1, 0), AT),
                         RejectReason.ALREADY_INITIALIZED),
+                rejected(planned(), new SizeChanged(new ClusterSettings(1, 0), AT), RejectReason.ALREADY_PLANNED),
                 rejected(planned(), new ShardsPlanned(List.of(Samples.s1()), AT), RejectReason.ALREADY_PLANNED),
                 rejected(
                         ClusterState.initial(),

@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.Roll.Blocked;
 import io.slotkeeper.k8s.roll.Roll.Reason;
@@ -37,6 +38,21 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     /** Whether the StatefulSet must restart none, also not for {@code kubectl rollout restart}. For the last one it waits by itself. */
     boolean mustWait() {
         return formed && away().stream().anyMatch(ordinal -> ordinal < count - 1);
+    }
+
+    /** They read the size to form when they start: until it is formed another one restarts them, and afterwards this stays as it is. */
+    Optional<String> firstSize(RedisClusterSpec spec, List<StatefulSet> sets) {
+        if (!formed) {
+            return Optional.of(spec.shards() + "x" + spec.podsPerShard());
+        }
+        return sets.stream()
+                .map(set -> set.getSpec()
+                        .getTemplate()
+                        .getMetadata()
+                        .getAnnotations()
+                        .get(ResourceNames.FIRST_SIZE))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Ordinals of those that are missing, ending or not ready. */

@@ -152,7 +152,9 @@ final class Reconciliation {
         if ((spec.tls() != null && authority.isEmpty()) || (spec.auth() != null && password.isEmpty())) {
             return;
         }
-        List<StatefulSet> sets = redisSets();
+        // Read from the API server: caches may be empty when an operator has just started, and sizes follow from this.
+        List<StatefulSet> all = applier.statefulSets(names);
+        List<StatefulSet> sets = all.stream().filter(Shape::isRedis).toList();
         boolean formed = isFormed(view);
         Settings settings = new Settings(
                 spec,
@@ -172,6 +174,7 @@ final class Reconciliation {
                 windowOpen(),
                 restarts.running(),
                 restarts.mustWait(),
+                restarts.firstSize(spec, all),
                 claimSize(sets)));
         List<HasMetadata> usual = wanted.stream()
                 .filter(resource -> !(resource instanceof GenericKubernetesResource))
@@ -367,11 +370,6 @@ final class Reconciliation {
 
     private static String key(HasMetadata resource) {
         return resource.getKind() + "/" + resource.getMetadata().getName();
-    }
-
-    /** Read from the API server: caches may be empty when an operator has just started, and the size follows from this. */
-    private List<StatefulSet> redisSets() {
-        return applier.statefulSets(names).stream().filter(Shape::isRedis).toList();
     }
 
     private List<Pod> redisPods() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -48,7 +49,10 @@ final class CoordinatorPods {
     StatefulSet render() {
         PodTemplateSpec template = template();
         String digest = Digest.of(template);
-        template.getMetadata().setAnnotations(Map.of(ResourceNames.RENDERED, digest));
+        Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest));
+        // Not in the digest: no maintenance window is waited for.
+        request.firstSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
+        template.getMetadata().setAnnotations(annotations);
         return new StatefulSetBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
                 .withNewSpec()
@@ -179,8 +183,8 @@ final class CoordinatorPods {
     }
 
     /**
-     * The configuration file: what counts only while the log is empty. It is no part of the pods, which need no restart when it
-     * changes.
+     * The configuration file: what counts only until the cluster is formed. For so long {@link ResourceNames#FIRST_SIZE} restarts
+     * the pods when it changes.
      */
     ConfigMap configuration() {
         return new ConfigMapBuilder()

@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.render;
 
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
  * @param windowOpen whether changes may be rolled out at this time
  * @param runningCoordinators those that are restarted in a window only: by ordinal, what their pods were rendered from
  * @param coordinatorAway whether their StatefulSet must restart none, since that could cost the majority
+ * @param firstSize see {@link ResourceNames#FIRST_SIZE}; absent where the cluster was formed without it
  * @param claimSize what StatefulSets ask for as volumes of Redis pods; that of the spec, or of those that are there
  */
 public record Request(
@@ -28,6 +30,7 @@ public record Request(
         boolean windowOpen,
         SortedMap<Integer, String> runningCoordinators,
         boolean coordinatorAway,
+        Optional<String> firstSize,
         String claimSize) {
     /** The size that the spec asks for. */
     public static Request ofSpec(RedisCluster cluster, Images images, String secretDigest) {
@@ -43,6 +46,7 @@ public record Request(
                 true,
                 new TreeMap<>(),
                 false,
+                Optional.empty(),
                 spec.storage() == null ? "" : spec.storage().size());
     }
 

@@ -28,6 +28,8 @@ public record ResourceNames(String namespace, String cluster) {
     public static final String RENDERED = "slotkeeper.io/rendered";
     /** Annotation of pods: the {@code redis.conf} that they start with, if it was changed before the cluster was formed. */
     public static final String CORRECTED = "slotkeeper.io/corrected";
+    /** Annotation of coordinator pods: the size that the spec had last before the cluster was formed; shards and the pods of each, as in {@code 3x2}. */
+    public static final String FIRST_SIZE = "slotkeeper.io/first-size";
     /** Annotation of Redis pods: the failure domain of their machine. */
     public static final String ZONE = "slotkeeper.io/zone";
     /** Annotation of Redis pods: how many restarts of their agent the operator has attended to. */

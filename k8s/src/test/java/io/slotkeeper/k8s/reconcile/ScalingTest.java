@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.FakeCoordinators;
 import java.util.List;
@@ -25,10 +26,18 @@ class ScalingTest extends LooksAtACluster {
         assertThat(sizes())
                 .containsExactly(
                         "demo-shard-0 2", "demo-shard-1 2", "demo-shard-2 2", "demo-shard-3 2", "demo-shard-4 2");
+        PodTemplateSpec first = coordinatorTemplate();
         user("shards: 3");
         look();
         assertThat(shardSets()).hasSize(3);
         assertThat(coordinators.begun()).isEmpty();
+        PodTemplateSpec second = coordinatorTemplate();
+        assertThat(second).as("coordinators read the size when they start").isNotEqualTo(first);
+
+        coordinators.formed(true);
+        user("shards: 4");
+        look();
+        assertThat(coordinatorTemplate()).as("they are not restarted any more").isEqualTo(second);
     }
 
     @Test
@@ -168,6 +177,17 @@ class ScalingTest extends LooksAtACluster {
         user("{}");
         settle();
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
+    }
+
+    private PodTemplateSpec coordinatorTemplate() {
+        return api.client()
+                .apps()
+                .statefulSets()
+                .inNamespace("ns")
+                .withName("demo-coordinator")
+                .require()
+                .getSpec()
+                .getTemplate();
     }
 
     private StatefulSet set(String name) {

@@ -101,8 +101,11 @@ public class FakeCluster {
     }
 
     FakeCoordinator addCoordinator(long clockOffsetNanos) {
-        FakeCoordinator coordinator =
-                new FakeCoordinator("c" + (coordinators.size() + 1), this, options, clockOffsetNanos);
+        return addCoordinator(options, clockOffsetNanos);
+    }
+
+    FakeCoordinator addCoordinator(ControlOptions own, long clockOffsetNanos) {
+        FakeCoordinator coordinator = new FakeCoordinator("c" + (coordinators.size() + 1), this, own, clockOffsetNanos);
         coordinators.add(coordinator);
         return coordinator;
     }

@@ -44,10 +44,21 @@ public final class StagedCluster extends FakeCluster {
     private static final int FIRST_PORT = 7000;
 
     private StagedCluster(ControlOptions options) {
+        this(options, options);
+    }
+
+    private StagedCluster(ControlOptions options, ControlOptions ofSecond) {
         super(options, cluster -> new FakeLog(cluster.time(), cluster.codec(), cluster.invariants()::committed));
         log().add(addCoordinator(0));
-        log().add(addCoordinator(0));
+        log().add(addCoordinator(ofSecond, 0));
         log().elect(coordinators().get(0));
+    }
+
+    /** No agents yet; the coordinator that does not lead was started for another size. */
+    public static StagedCluster wanting(ClusterSettings ofLeader, ClusterSettings ofOther) {
+        return new StagedCluster(
+                ControlOptions.of(ofLeader).withWarmUpRounds(3),
+                ControlOptions.of(ofOther).withWarmUpRounds(3));
     }
 
     /** As many agents and nodes as are wanted, and nothing done yet. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -34,6 +35,30 @@ class FormationScenarioTest {
                         .isEqualTo(Optional.of(shard.primary().id()));
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // nodes, level of records that all coordinators read, shards in the end, size in the log
+        "2, 1, 2, 2, 0",
+        "6, 1, 3, 3, 1",
+        "2, 0, 0, 3, 1"
+    })
+    void aLeaderThatWantsAnotherSizeGetsItUntilTheShardsArePlanned(
+            int nodes, int level, int planned, int shards, int replicas) {
+        StagedCluster cluster = StagedCluster.wanting(new ClusterSettings(3, 1), new ClusterSettings(2, 0));
+        cluster.readableLevel(level);
+        for (int i = 0; i < nodes; i++) {
+            cluster.addAgent();
+        }
+        cluster.run(3000);
+
+        cluster.changeLeader();
+        cluster.run(3000);
+
+        assertThat(cluster.map().shards()).hasSize(planned);
+        assertThat(cluster.isReady()).isEqualTo(planned > 0);
+        assertThat(cluster.leader().loop().state().settings()).contains(new ClusterSettings(shards, replicas));
     }
 
     @Test
