@@ -8,6 +8,7 @@ import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.options.SparePolicy;
 import io.slotkeeper.core.options.WriteSafety;
+import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.DrillPermission;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +63,7 @@ public record CoordinatorSettings(
      *
      * @param shards 1 to 500
      * @param replicas per shard, 0 to 5
+     * @param grouping which nodes become one shard
      * @param adopt form none: one that runs is to be observed or adopted
      * @param failoverMinInterval shortest time between two failovers of one shard
      * @param silence what is done about primaries that are not heard
@@ -72,6 +74,7 @@ public record CoordinatorSettings(
     public record Wanted(
             int shards,
             int replicas,
+            Grouping grouping,
             boolean adopt,
             Duration failoverMinInterval,
             Silence silence,

@@ -59,7 +59,8 @@ public final class DefaultLauncher implements ProcessLauncher {
                         new ShardLoss(
                                 wanted.loss().reassign(), wanted.loss().after().toMillis()),
                         wanted.nodes().foreignChange(),
-                        wanted.nodes().spares()))
+                        wanted.nodes().spares(),
+                        wanted.grouping()))
                 .withMigration(wanted.migration())
                 .withLeases(LeaseTiming.ofLease(wanted.silence().lease().toMillis()));
         return new CoordinatorOptions(

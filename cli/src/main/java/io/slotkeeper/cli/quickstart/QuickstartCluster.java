@@ -15,6 +15,7 @@ import io.slotkeeper.cli.process.Starting;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.testkit.RedisBinary;
 import java.net.URI;
@@ -179,6 +180,7 @@ public final class QuickstartCluster implements AutoCloseable {
                 new CoordinatorSettings.Wanted(
                         topology.shards(),
                         topology.replicas(),
+                        Grouping.SPREAD,
                         false,
                         Duration.ofSeconds(1),
                         CoordinatorSettings.Silence.usual(settings.writeSafety()),

@@ -13,6 +13,7 @@ import io.slotkeeper.cli.process.Starting;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.SparePolicy;
+import io.slotkeeper.core.plan.Grouping;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -134,6 +135,17 @@ public final class CoordinatorCommand extends ServerCommand {
             converter = CountConverter.Replicas.class,
             description = "Replicas per shard, 0 to 5. Default: ${DEFAULT-VALUE}.")
     int replicas;
+
+    @Option(
+            names = "--grouping",
+            paramLabel = "spread|names",
+            defaultValue = "spread",
+            converter = GroupingConverter.class,
+            description =
+                    "Which nodes of a new cluster become one shard. spread: those that share the fewest hosts and zones. names: the"
+                            + " agent NAME-S-N is node N of shard S, both from 0, and exactly these are waited for."
+                            + " Default: ${DEFAULT-VALUE}.")
+    Grouping grouping;
 
     @Option(
             names = "--adopt",
@@ -294,6 +306,7 @@ public final class CoordinatorCommand extends ServerCommand {
                 new CoordinatorSettings.Wanted(
                         shards,
                         replicas,
+                        grouping,
                         adopt,
                         failoverMinInterval,
                         new CoordinatorSettings.Silence(lease, promotePartitioned, writeSafety.value()),
@@ -345,6 +358,13 @@ public final class CoordinatorCommand extends ServerCommand {
     static final class ForeignChangeConverter extends ConstantConverter<ForeignChangePolicy> {
         ForeignChangeConverter() {
             super(ForeignChangePolicy.class, "is no policy for foreign changes");
+        }
+    }
+
+    /** Names of groupings in lower case. */
+    static final class GroupingConverter extends ConstantConverter<Grouping> {
+        GroupingConverter() {
+            super(Grouping.class, "is no grouping");
         }
     }
 

@@ -8,7 +8,6 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.plan.FormationPlacement;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.record.RecordType;
@@ -43,15 +42,13 @@ public final class Formation {
                     new SizeChanged(context.options().wanted(), context.now().epochMillis()));
             return;
         }
-        List<Node> usable = usableNodes();
-        if (usable.size() >= settings.nodes()) {
+        context.options().policies().grouping().plan(settings, usableNodes()).ifPresent(shards -> {
             if (context.isOutranked()) {
                 context.beginEra();
-                return;
+            } else {
+                context.propose(new ShardsPlanned(shards, context.now().epochMillis()));
             }
-            context.propose(new ShardsPlanned(
-                    FormationPlacement.plan(settings, usable), context.now().epochMillis()));
-        }
+        });
     }
 
     /**

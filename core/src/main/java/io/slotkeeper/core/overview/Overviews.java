@@ -14,6 +14,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
@@ -241,8 +242,10 @@ public final class Overviews {
     }
 
     private String gathering(List<NodeStatus> nodes) {
-        int wanted = context.state().settings().orElseThrow().nodes();
+        ClusterSettings settings = context.state().settings().orElseThrow();
+        int wanted = settings.nodes();
         long usable = nodes.stream()
+                .filter(n -> context.options().policies().grouping().admits(settings, n.agent()))
                 .filter(n -> n.node().isPresent() && n.process() == ProcessState.UP && n.problem() == NodeProblem.NONE)
                 .count();
         String problems = nodes.stream()
@@ -251,7 +254,7 @@ public final class Overviews {
                 .collect(Collectors.joining());
         return usable + " of " + wanted + " nodes are there; " + Math.max(0, wanted - usable)
                 + " more are needed to form "
-                + context.state().settings().orElseThrow().shards() + " shards." + problems;
+                + settings.shards() + " shards." + problems;
     }
 
     private String forming() {

@@ -22,7 +22,7 @@ import java.util.Optional;
  * </pre>
  *
  * Of several nodes that are as good the first by agent name is taken. Where the agents' names already say which nodes belong
- * together ({@link NamedGroups}), as those of Kubernetes' StatefulSets do, they form the shards of a new cluster, unless more of them
+ * together ({@link NamedGroups}), they form the shards of a new cluster, unless more of them
  * would share a host or zone than by the steps above.
  */
 public final class FormationPlacement {
@@ -63,7 +63,7 @@ public final class FormationPlacement {
                 .get(0);
     }
 
-    private static List<Node> byAgent(Collection<Node> nodes) {
+    static List<Node> byAgent(Collection<Node> nodes) {
         return nodes.stream()
                 .sorted(Comparator.comparing(Node::agent, NaturalOrder.INSTANCE))
                 .toList();
@@ -93,7 +93,7 @@ public final class FormationPlacement {
                 .sum();
     }
 
-    private static List<Shard> shards(List<List<Node>> groups) {
+    static List<Shard> shards(List<List<Node>> groups) {
         List<SlotRange> ranges = SlotSplit.even(groups.size());
         List<Shard> shards = new ArrayList<>();
         for (int i = 0; i < groups.size(); i++) {

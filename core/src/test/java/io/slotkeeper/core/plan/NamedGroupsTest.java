@@ -8,7 +8,10 @@ import io.slotkeeper.core.map.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes whose names say that they belong together; each on a host of its own, as pods are. */
 class NamedGroupsTest {
@@ -52,6 +55,28 @@ class NamedGroupsTest {
 
         assertThat(plan)
                 .allSatisfy(shard -> assertThat(shard.nodes().map(Node::zone)).containsExactlyInAnyOrder("a", "b"));
+    }
+
+    /** Nodes as shard, ordinal and zone; two shards of two are wanted. */
+    @ParameterizedTest
+    @CsvSource({
+        "0-0a 0-1a 1-0b 1-1b,           0-0 0-1 1-0 1-1",
+        "0-0a 0-1a 0-2a 1-0a 1-1a 2-0a, 0-0 0-1 1-0 1-1",
+        "0-0a 0-1a 0-2a 1-0a,           ''",
+        "0-0a 0-1a 2-0a 2-1a,           ''"
+    })
+    void namesThatBindAreFollowedOrWaitedFor(String there, String formed) {
+        for (String each : there.split(" ", -1)) {
+            node("demo-shard-" + each.substring(0, 3), each.substring(3));
+        }
+
+        List<Shard> plan = Grouping.NAMES.plan(new ClusterSettings(2, 1), nodes).orElse(List.of());
+
+        assertThat(plan.stream()
+                        .flatMap(shard -> agents(shard).stream())
+                        .map(agent -> agent.replace("demo-shard-", ""))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(formed);
     }
 
     @Test

@@ -128,6 +128,8 @@ final class CoordinatorPods {
                 .withEnv(
                         Pods.fact("POD_IP", "status.podIP"),
                         Pods.fact("POD_NAME", "metadata.name"),
+                        // No argument: the first release would not start with one that it does not know.
+                        Pods.env("SLOTKEEPER_GROUPING", "names"),
                         Pods.javaOptions(),
                         Pods.apiToken())
                 .addAllToEnv(topology.environment())

@@ -226,6 +226,13 @@ class RenderingTest {
     }
 
     @Test
+    void shardsAreFormedOfStatefulSets() {
+        assertThat(Serialization.asYaml(render(Clusters.named("demo"))))
+                .containsPattern("SLOTKEEPER_GROUPING\"\\s+value: \"names\"")
+                .doesNotContain("--grouping");
+    }
+
+    @Test
     void withTlsNothingSpeaksInTheClear() {
         String yaml = Serialization.asYaml(render(Clusters.of("demo", "tls: {secretName: certs}")));
         assertThat(yaml)

@@ -54,7 +54,12 @@ public final class StagedCluster extends FakeCluster {
         log().elect(coordinators().get(0));
     }
 
-    /** No agents yet; the coordinator that does not lead was started for another size. */
+    /** No agents yet. */
+    public static StagedCluster wanting(ControlOptions options) {
+        return new StagedCluster(options.withWarmUpRounds(3));
+    }
+
+    /** The same; the coordinator that does not lead was started for another size. */
     public static StagedCluster wanting(ClusterSettings ofLeader, ClusterSettings ofOther) {
         return new StagedCluster(
                 ControlOptions.of(ofLeader).withWarmUpRounds(3),

@@ -3,8 +3,12 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -59,6 +63,21 @@ class FormationScenarioTest {
         assertThat(cluster.map().shards()).hasSize(planned);
         assertThat(cluster.isReady()).isEqualTo(planned > 0);
         assertThat(cluster.leader().loop().state().settings()).contains(new ClusterSettings(shards, replicas));
+    }
+
+    @Test
+    void byNamesNoOtherNodeTakesThePlaceOfOneThatIsLate() {
+        StagedCluster cluster = StagedCluster.wanting(
+                ControlOptions.of(new ClusterSettings(1, 1)).withPolicies(Policies.DEFAULTS.with(Grouping.NAMES)));
+        cluster.addAgent("demo-shard-0-0", "i1", cluster.addNode());
+        cluster.addAgent("demo-shard-1-0", "i1", cluster.addNode());
+        cluster.run(3000);
+        assertThat(cluster.leader().loop().overview(cluster.now()).text()).startsWith("1 of 2 nodes");
+
+        cluster.addAgent("demo-shard-0-1", "i1", cluster.addNode());
+        cluster.run(3000);
+
+        assertThat(cluster.shard("s1").nodes().map(Node::agent)).containsExactly("demo-shard-0-0", "demo-shard-0-1");
     }
 
     @Test
