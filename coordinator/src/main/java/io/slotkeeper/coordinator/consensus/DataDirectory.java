@@ -104,7 +104,11 @@ final class DataDirectory implements AutoCloseable {
         Path log = storage().resolve(options.groupId(group).toString());
         Files.createDirectories(log.resolve("current"));
         Files.createDirectories(log.resolve("sm"));
-        Files.writeString(log.resolve("current").resolve("raft-meta"), "term=" + FIRST_TERM + "\nvotedFor=\n");
+        Files.writeString(
+                log.resolve("current").resolve("raft-meta"),
+                "term=" + FIRST_TERM + "\nvotedFor=\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.SYNC);
         SnapshotFile.writeFirst(log.resolve("sm"), FIRST_TERM, state);
         GroupManifest.of(options, group).write(root);
     }
@@ -269,9 +273,8 @@ final class DataDirectory implements AutoCloseable {
         return root.resolve(RAFT);
     }
 
-    /** The log cannot be written: what must still be written gets room. */
-    void makeRoom() {
-        spareRoom.giveUp();
+    SpareRoom spareRoom() {
+        return spareRoom;
     }
 
     Watermark watermark() {
@@ -343,6 +346,9 @@ final class DataDirectory implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public void close() {
+        if (spareRoom != null) {
+            spareRoom.close();
+        }
         try {
             if (watermark != null) {
                 watermark.close();

@@ -8,7 +8,8 @@ import java.util.UUID;
 
 /**
  * What a coordinator's log has led to, as bytes for a safe place, and back. A directory that is made from a backup belongs to a new
- * group, so that no vote of the former one counts. All coordinators of a group are made from the same backup.
+ * group, so that no vote of the former one counts. All coordinators of a group are made from the same backup, once: the same
+ * backup and peers make the same group.
  *
  * <p>Stateless; {@link #restore} blocks.
  */

@@ -62,7 +62,8 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.members = new GroupMembers(group, directory.self());
         this.proposals = new PendingProposals(tuning.proposeTimeoutMillis());
         this.machine = new SlotMapStateMachine(directory.watermark(), listener, proposals, this::votersChanged);
-        this.failure = machine.failure().whenComplete((cause, none) -> directory.makeRoom());
+        this.failure = machine.failure()
+                .whenComplete((cause, none) -> directory.spareRoom().giveUp());
         List<Voter> known = directory.startingWith(options.peers());
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
@@ -126,6 +127,7 @@ public final class RatisConsensusLog implements ConsensusLog {
             log.server.start();
             log.voters.open();
             log.leaderWatch.open();
+            directory.spareRoom().watch(log.machine.failure()::complete);
             return log;
         } catch (IOException e) {
             throw notStarted(options, e);

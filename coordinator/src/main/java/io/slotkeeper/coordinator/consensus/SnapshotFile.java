@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
@@ -72,16 +71,16 @@ final class SnapshotFile {
     }
 
     /**
-     * Checks a snapshot against the digest file that Ratis wants beside it.
+     * Checks a snapshot that {@link #read} takes against the digest file that Ratis wants beside it. That is written after the snapshot, and
+     * is written now if it never was.
      *
-     * @throws IOException if it is missing or another
+     * @throws IOException if it is another
      */
     static void verifyDigest(Path file) throws IOException {
-        MD5Hash stored = MD5FileUtil.readStoredMd5ForFile(file.toFile());
-        if (stored == null) {
-            throw new IOException("there is none");
+        if (MD5FileUtil.getDigestFileForFile(file.toFile()).length() == 0) {
+            MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
         }
-        MD5FileUtil.verifySavedMD5(file.toFile(), stored);
+        MD5FileUtil.verifySavedMD5(file.toFile(), MD5FileUtil.computeMd5ForFile(file.toFile()));
     }
 
     /** Writes the first snapshot of a group, of its first entry, with the digest that Ratis wants beside it. */

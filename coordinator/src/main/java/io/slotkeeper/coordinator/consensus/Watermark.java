@@ -29,7 +29,12 @@ final class Watermark implements AutoCloseable {
     }
 
     static void create(Path directory) throws IOException {
-        Files.write(directory.resolve(FILE), encode(NONE).array());
+        Files.write(
+                directory.resolve(FILE),
+                encode(NONE).array(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
     }
 
     static Watermark open(Path directory) throws IOException {

@@ -203,7 +203,15 @@ class DataDirectoryIT {
         damaged(snapshot, DataDirectoryIT::flipLast, "checksum");
         damaged(snapshot, bytes -> Arrays.copyOf(bytes, bytes.length / 2), "checksum");
         damaged(snapshot, bytes -> new byte[0], "no snapshot");
-        damaged(only("snapshot\\.\\d+_\\d+\\.md5"), bytes -> new byte[0], ".md5");
+        damaged(only("snapshot\\.\\d+_\\d+\\.md5"), DataDirectoryIT::otherDigit, ".md5");
+        assertRecovers();
+
+        // The snapshot has its name before its digest is written.
+        group.stop("c1");
+        Files.write(only("snapshot\\.\\d+_\\d+\\.md5"), new byte[0]);
+        assertRecovers();
+        group.stop("c1");
+        Files.delete(only("snapshot\\.\\d+_\\d+\\.md5"));
         assertRecovers();
     }
 
@@ -261,6 +269,12 @@ class DataDirectoryIT {
     /** The last entry is the 50th record: what is beyond it are zeros. */
     private static int soundEnd(Path segment) throws IOException {
         return SegmentScan.of(segment, 0).soundLength();
+    }
+
+    private static byte[] otherDigit(byte[] digest) {
+        byte[] other = digest.clone();
+        other[0] = (byte) (digest[0] == '0' ? '1' : '0');
+        return other;
     }
 
     private static byte[] flipLast(byte[] bytes) {

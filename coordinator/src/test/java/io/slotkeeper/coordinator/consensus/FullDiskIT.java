@@ -77,6 +77,28 @@ class FullDiskIT {
         assertThat(directory.resolve(full).resolve(SpareRoom.FILE)).isRegularFile();
     }
 
+    /** The log has room in advance, and so notices nothing. A vote has none, and would cost the file that holds the term. */
+    @Test
+    void aQuietCoordinatorEndsBeforeItHasToVoteAndDoesNotStartWithoutRoom() throws Exception {
+        String leader = group.awaitLeader();
+        String full = group.followerOf(leader);
+        LogGroup.commit(group.running.get(leader), 1);
+        long end = group.running.get(leader).state().nextSequence();
+        await().atMost(TIMEOUT).until(() -> group.running.get(full).state().nextSequence() == end);
+
+        disks.get(full).fill();
+        assertThat(group.running.get(full).failed())
+                .succeedsWithin(TIMEOUT)
+                .asString()
+                .contains("Make room");
+        group.stop(full);
+        assertThatThrownBy(() -> group.start(full)).hasMessageContaining("its disk is full");
+
+        disks.get(full).free();
+        RatisConsensusLog returned = group.start(full);
+        await().atMost(TIMEOUT).until(() -> returned.state().nextSequence() == end);
+    }
+
     @Test
     void aFollowerWithoutRoomSaysSoAndNobodyWaitsForIt() throws Exception {
         String leader = group.awaitLeader();
