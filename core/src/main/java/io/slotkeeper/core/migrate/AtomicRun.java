@@ -161,7 +161,9 @@ final class AtomicRun extends WindowRun {
     }
 
     private void handOver() {
-        port.propose(new WindowHandedOver(operation(), window().number(), moved, bytes));
+        if (!isGivenUp()) {
+            port.propose(new WindowHandedOver(operation(), window().number(), moved, bytes));
+        }
     }
 
     private void copy() {

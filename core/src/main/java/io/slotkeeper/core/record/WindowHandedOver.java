@@ -42,6 +42,13 @@ public record WindowHandedOver(long operation, int window, long keys, long bytes
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "shard " + from.id() + " or " + to.id() + " is not active");
         }
+        if (!from.slots().union(to.slots()).containsAll(move.slots())) {
+            // The source was lost meanwhile, and a third shard got them.
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.WRONG_STATE,
+                    "slots " + move.slots() + " are not of shard " + from.id() + " any more");
+        }
         Operations next =
                 state.operations().replace(current.withJournal(current.journal().handOver(window, keys, bytes)));
         return MapChange.published(

@@ -107,6 +107,25 @@ class MigratorFaultsTest extends MovedSlots {
         assertThat(port.hasWindow(MoveWindow.State.ATOMIC)).isFalse();
     }
 
+    /** While nobody knows who owns the slots, the source's shard gets no new primary. */
+    @Test
+    void slotsThatALostTargetHadTakenAreDecided() {
+        port.atomic = true;
+        Random random = new Random(4);
+        while (port.underway.isEmpty()) {
+            migrator.attend();
+            port.step(random, 0);
+        }
+        port.endOne();
+        lose("s2", "s1");
+        for (int i = 0; i < 500; i++) {
+            migrator.attend();
+            port.step(random, 0);
+        }
+
+        assertThat(port.state.operations().undecided()).isEmpty();
+    }
+
     /** An election that was given up in between has let writes go on, which are in no copy. */
     @Test
     void slotsAreNotGivenAwayAfterAnElection() {
