@@ -117,7 +117,11 @@ final class OperationPlanner {
                 id, epoch, SlotSet.empty(), ShardState.FORMING, placed.get(0), placed.subList(1, placed.size()));
     }
 
-    private List<Node> given(List<String> names, int replicas) {
+    /** The log has the size that the cluster began with; shards may have been made smaller since. */
+    private List<Node> given(List<String> names, int replicasAtFirst) {
+        int replicas = context.state().map().shards().stream()
+                .mapToInt(shard -> shard.replicas().size())
+                .reduce(replicasAtFirst, Math::min);
         List<Node> given = spareNodes.named(names);
         if (given.size() < 1 + replicas) {
             throw new RefusedException(

@@ -76,11 +76,17 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             }
             if (shardsOf(set.get()).isEmpty()) {
                 List<String> spares = spares(set.get());
-                return Optional.of(
-                        spares.size() < podsPerShard
-                                ? Scale.waiting("a new shard waits for its pods: " + spares.size() + " of "
-                                        + podsPerShard + " are known to the coordinators")
-                                : Scale.step(new Begin(ADD_SHARD, "", spares), "a new shard is formed of " + spares));
+                if (spares.size() < podsPerShard) {
+                    return Optional.of(Scale.waiting("a new shard waits for its pods: " + spares.size() + " of "
+                            + podsPerShard + " are known to the coordinators"));
+                }
+                // The coordinators form no shard that is smaller than all others.
+                boolean smallest = view.shards().stream()
+                        .allMatch(shard -> view.nodesOf(shard.id()).size() > podsPerShard);
+                return leaving(sets)
+                        .filter(first -> smallest)
+                        .or(() -> Optional.of(
+                                Scale.step(new Begin(ADD_SHARD, "", spares), "a new shard is formed of " + spares)));
             }
         }
         return Optional.empty();

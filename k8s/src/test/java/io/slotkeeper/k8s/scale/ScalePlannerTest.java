@@ -42,6 +42,24 @@ class ScalePlannerTest {
                 .isEqualTo("KeysInNoShard");
     }
 
+    /** The coordinators form no shard that is smaller than all others. */
+    @Test
+    void replicasLeaveBeforeASmallerShardIsAdded() {
+        String added = "demo-shard-1-0";
+        List<Node> nodes = List.of(
+                new Node(STAYS, Optional.of("s1"), true, true, false, 7),
+                new Node(GOES, Optional.of("s1"), false, true, true, 7),
+                new Node(added, Optional.empty(), false, true, false, 0));
+        CoordinatorsView view = new CoordinatorsView(
+                Optional.of("c"), 1, true, "", List.of(new Shard("s1", "active", 16_384, List.of())), nodes, List.of());
+        List<RedisSet> sets = List.of(
+                new RedisSet(0, 2, List.of(new RedisSet.Pod(STAYS, 0, true), new RedisSet.Pod(GOES, 1, true))),
+                new RedisSet(1, 1, List.of(new RedisSet.Pod(added, 0, true))));
+
+        assertThat(new ScalePlanner(2, 1, view, Instant.EPOCH).plan(sets).step())
+                .hasValue(new Scale.Begin("remove-replica", "", List.of(GOES)));
+    }
+
     /** The kind of the operation that is begun, or the reason why none is. */
     private static String next(List<Shard> shards, List<Node> nodes) {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());

@@ -105,6 +105,20 @@ class MembershipScenarioTest {
     }
 
     @Test
+    void aNewShardNeedsNoMoreNamedNodesThanAnotherHas() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        String leaving = cluster.replicasOf("s1").get(0).name();
+        String spare = spare(cluster).name();
+        assertThat(refused(cluster, request(OperationKind.ADD_SHARD, "", spare)))
+                .isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
+        awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", leaving)));
+
+        Operation addition = accepted(cluster, request(OperationKind.ADD_SHARD, "", spare));
+
+        assertThat(awaitEnd(cluster, addition)).isEqualTo(OperationState.DONE);
+    }
+
+    @Test
     void aRemovedReplicaIsForgottenEmptiedAndUsedAgainOnlyWhenItIsNamed() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         FakeAgent leaving = cluster.replicasOf("s1").get(0);
