@@ -50,6 +50,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
         '426': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /v1/slots/{slot}:
     get:
       operationId: getSlot

@@ -230,6 +230,7 @@ public final class Coordinator {
                 control::leads,
                 new CoordinatorMetrics(registry),
                 control::published);
+        consensus.watchContact(publisher::inTouch);
         publisher.add(new RedisChannel(bus.carrier(), bus.lines(), publisher::current)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         onStop(control::stop);

@@ -3,6 +3,8 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.testkit.Browser;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.History;
@@ -74,6 +76,27 @@ class CoordinatorGroupIT {
             streams.forEach(FrameRecorder::assertGapFree);
         } finally {
             streams.forEach(FrameRecorder::close);
+        }
+    }
+
+    /** To the one that is left, others that are frozen look like others that have gone on without it. */
+    @Test
+    void theMapOfACoordinatorWithoutItsGroupIsNotLive() {
+        String left = cluster.followers().get(0);
+        List<JavaProcess> others = cluster.coordinatorIds().stream()
+                .filter(id -> !id.equals(left))
+                .map(cluster::coordinator)
+                .toList();
+        try (SlotMapSubscription slots =
+                SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort(left)))) {
+            Await.until(SystemCluster.SOON, () -> "a map", slots::live);
+            others.forEach(JavaProcess::freeze);
+            try {
+                Await.until(SystemCluster.SOON, () -> "the end of the stream", () -> !slots.live());
+            } finally {
+                others.forEach(JavaProcess::thaw);
+            }
+            Await.until(SystemCluster.SOON, () -> "the stream again", slots::live);
         }
     }
 

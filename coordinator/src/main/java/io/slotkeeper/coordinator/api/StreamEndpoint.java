@@ -31,6 +31,12 @@ record StreamEndpoint(SubscriberGroup group) {
                     "this is a WebSocket; connect with ws://, or read the map once at /v1/slots");
         }
         checkSubprotocol(request.headers().getAll("Sec-WebSocket-Protocol"));
+        // Who has no map yet is better off with an old one.
+        if (since.isPresent() && !group.inTouch()) {
+            throw new ApiException(
+                    ProblemCode.NOT_READY,
+                    "this coordinator has no leader, and would tell of no change; ask another one");
+        }
         request.toWebSocket()
                 .onSuccess(socket -> group.add(socket, since))
                 .onFailure(e -> LOG.debug("{} failed to open a stream: {}", request.remoteAddress(), e.toString()));

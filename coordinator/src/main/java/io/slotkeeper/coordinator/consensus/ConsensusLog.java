@@ -6,6 +6,7 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +37,7 @@ public interface ConsensusLog {
      */
     long term();
 
-    /** Id of the leading coordinator, when known. */
+    /** Id of the coordinator that was last known to lead. */
     Optional<String> leader();
 
     /**
@@ -103,6 +104,14 @@ public interface ConsensusLog {
      * @param oldestFirst ids of coordinators, of others too; asked on a thread of the log
      */
     void preferAsLeader(Supplier<List<String>> oldestFirst);
+
+    /**
+     * Tells whether this coordinator would hear of what its group decides: at once, and whenever that changes. It would not when it has been
+     * without a leader for some seconds, be it cut off or the group without a majority.
+     *
+     * @param inTouch replaces the one before; called on any thread, must not block
+     */
+    void watchContact(Consumer<Boolean> inTouch);
 
     /** Whether this coordinator leads and a majority has not answered it for a second. */
     boolean isIsolated();

@@ -49,6 +49,7 @@ final class LeaderWatch implements AutoCloseable {
     private final String self;
     private final Supplier<List<RaftPeer>> voters;
     private final Supplier<Optional<String>> leader;
+    private final GroupContact contact;
     private final Optional<SslContext> tls;
     private final ScheduledExecutorService thread;
 
@@ -97,6 +98,7 @@ final class LeaderWatch implements AutoCloseable {
      * Watches nobody yet.
      *
      * @param leader the id of the one that leads; empty when none is known
+     * @param contact is told at each look whether anybody leads
      * @param identity by which coordinators know each other
      */
     LeaderWatch(
@@ -104,6 +106,7 @@ final class LeaderWatch implements AutoCloseable {
             RaftGroupId group,
             Supplier<List<RaftPeer>> voters,
             Supplier<Optional<String>> leader,
+            GroupContact contact,
             Optional<ClusterIdentity> identity) {
         this.tls = identity.map(own -> GrpcUtil.buildSslContextForClient(RatisProperties.tls(own)));
         this.server = server;
@@ -111,6 +114,7 @@ final class LeaderWatch implements AutoCloseable {
         this.group = group;
         this.voters = voters;
         this.leader = leader;
+        this.contact = contact;
         ThreadFactory named = task -> {
             Thread daemon = new Thread(task, "leader-watch-" + server.getId());
             daemon.setDaemon(true);
@@ -142,6 +146,8 @@ final class LeaderWatch implements AutoCloseable {
 
     private void look() {
         try {
+            // Ratis tells its state machine of a new leader, and never that there is none.
+            contact.look(server.getDivision(group).getInfo().getLeaderId() != null, System.nanoTime());
             Optional<String> known = leader.get();
             boolean leads = known.equals(Optional.of(self));
             follow(leads ? Optional.empty() : known);

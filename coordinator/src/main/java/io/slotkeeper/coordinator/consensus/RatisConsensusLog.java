@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -50,6 +51,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final GroupMembers members;
     private final VoterConnections voters;
     private final LeaderWatch leaderWatch;
+    private final GroupContact contact = new GroupContact();
     /** What the leader had committed when it was first heard; -1 until then. */
     private volatile long catchUpGoal = -1;
 
@@ -76,8 +78,8 @@ public final class RatisConsensusLog implements ConsensusLog {
         machine.readTermFrom(this::ledTerm);
         this.voters = new VoterConnections(
                 server, group, () -> members.current(server), () -> !isLeader() && leader().isPresent());
-        this.leaderWatch =
-                new LeaderWatch(server, group, () -> members.current(server), this::leader, options.identity());
+        this.leaderWatch = new LeaderWatch(
+                server, group, () -> members.current(server), this::leader, contact, options.identity());
     }
 
     /** The term in which this server leads; empty when it does not. */
@@ -323,6 +325,11 @@ public final class RatisConsensusLog implements ConsensusLog {
     @Override
     public void preferAsLeader(Supplier<List<String>> oldestFirst) {
         leaderWatch.prefer(oldestFirst);
+    }
+
+    @Override
+    public void watchContact(Consumer<Boolean> inTouch) {
+        contact.tell(inTouch);
     }
 
     @Override

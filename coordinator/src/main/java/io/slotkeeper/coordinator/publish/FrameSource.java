@@ -16,6 +16,9 @@ interface FrameSource {
     /** Whether nobody can have a newer version: this coordinator leads. */
     boolean authoritative();
 
+    /** Whether this coordinator would hear of a newer version. */
+    boolean inTouch();
+
     /** The newest map. */
     MapFrame snapshot();
 }

@@ -11,6 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes every change of the slot map to WebSocket subscribers and, when this coordinator leads, to the event bus.
@@ -22,6 +24,7 @@ public final class SlotMapPublisher {
     /** Event-bus address that the leader publishes frames to. */
     public static final String ADDRESS = "slotkeeper.slots";
 
+    private static final Logger LOG = LoggerFactory.getLogger(SlotMapPublisher.class);
     private static final long PING_MILLIS = 10_000;
 
     private final ChangeLog log = new ChangeLog(ChangeLog.DEFAULT_CAPACITY);
@@ -37,6 +40,7 @@ public final class SlotMapPublisher {
     private final PublishListener listener;
     private final long pingMillis;
     private volatile SlotMap current = SlotMap.empty();
+    private volatile boolean inTouch = true;
 
     /**
      * A publisher of the empty map; give it the recovered one with {@link #replaced}.
@@ -138,6 +142,23 @@ public final class SlotMapPublisher {
         putOnBus(snapshot());
     }
 
+    /**
+     * Says whether this coordinator would hear of changes. While it would not, it keeps no subscriber: they take an open stream for a sign
+     * that their map is the newest. Called from one thread at a time.
+     */
+    public void inTouch(boolean now) {
+        if (now == inTouch) {
+            return;
+        }
+        inTouch = now;
+        if (now) {
+            LOG.info("This coordinator has a leader again, and streams the slot map.");
+        } else {
+            LOG.warn("This coordinator has no leader: subscribers of the slot map are sent to the others.");
+            groups.forEach(SubscriberGroup::touchLost);
+        }
+    }
+
     /** That takes a look into the cluster's maps: streams that are served by the calling event loop go first. */
     private void putOnBus(MapFrame frame) {
         Context here = Vertx.currentContext();
@@ -206,6 +227,11 @@ public final class SlotMapPublisher {
         @Override
         public boolean authoritative() {
             return leads.getAsBoolean();
+        }
+
+        @Override
+        public boolean inTouch() {
+            return inTouch;
         }
 
         @Override

@@ -136,6 +136,13 @@ final class Subscriber {
                         + " yet; ask another one");
     }
 
+    /** Closes the stream because this coordinator would hear of no change. */
+    void touchLost() {
+        close(
+                TRY_AGAIN_LATER,
+                "this coordinator has no leader, and its map may be old; ask another one with since=" + (next - 1));
+    }
+
     /** Pings the client, or closes the stream when it has not answered for too long. */
     void ping() {
         if (closing) {

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * The subscribers of one event loop. All methods but {@link #wake} are called on that loop.
+ * The subscribers of one event loop. All methods but {@link #wake} and {@link #touchLost} are called on that loop.
  *
  * <p>A pass over the subscribers is cut into slices, so that pings, new connections and requests are served in between.
  * Changes that come during a pass are taken along by the subscribers not yet visited; another pass follows for the rest.
@@ -51,13 +51,25 @@ public final class SubscriberGroup {
             metrics.unsubscribed();
         });
         subscriber.open(since);
-        if (subscriber.isAhead()) {
+        if (!inTouch()) {
+            subscriber.touchLost();
+        } else if (subscriber.isAhead()) {
             context.owner().setTimer(CATCH_UP_MILLIS, timer -> {
                 if (subscribers.contains(subscriber) && subscriber.isAhead()) {
                     subscriber.sendElsewhere();
                 }
             });
         }
+    }
+
+    /** Whether subscribers may stay. If not, one that is added gets what this coordinator knows, and is sent on. */
+    public boolean inTouch() {
+        return source.inTouch();
+    }
+
+    /** Sends everybody to other coordinators. May be called from any thread. */
+    void touchLost() {
+        context.runOnContext(lost -> List.copyOf(subscribers).forEach(Subscriber::touchLost));
     }
 
     /** Serves everybody what is new. May be called from any thread. */

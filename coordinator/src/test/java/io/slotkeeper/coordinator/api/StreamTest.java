@@ -216,6 +216,33 @@ class StreamTest {
     }
 
     @Test
+    void aCoordinatorThatIsOutOfTouchKeepsNoReader() {
+        StreamClient old = connect(Optional.empty());
+        awaitVersion(old, 4);
+
+        api.publisher.inTouch(false);
+
+        StreamClient fresh = connect(Optional.empty());
+        for (StreamClient stream : List.of(old, fresh)) {
+            await().until(stream.socket()::isClosed);
+            assertThat(stream.socket().closeStatusCode()).isEqualTo((short) 1013);
+            assertThat(stream.socket().closeReason()).contains("no leader", "since=4");
+            assertThat(stream.versions()).containsExactly(4L);
+        }
+        assertThatThrownBy(() -> connect(Optional.of(4L)))
+                .rootCause()
+                .isInstanceOfSatisfying(UpgradeRejectedException.class, e -> {
+                    assertThat(e.getStatus()).isEqualTo(503);
+                    assertThat(e.getBody().toString()).contains("NOT_READY");
+                });
+
+        api.publisher.inTouch(true);
+
+        StreamClient back = connect(Optional.of(4L));
+        awaitVersion(back, api.operations.change());
+    }
+
+    @Test
     void aNewLeaderTellsTheEventBusWhereItStands() {
         List<Object> bodies = new CopyOnWriteArrayList<>();
         api.vertx.eventBus().consumer("slotkeeper.slots", message -> bodies.add(message.body()));

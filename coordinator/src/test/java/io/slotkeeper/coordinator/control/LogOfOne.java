@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The log of a coordinator that is alone: nobody to hand over to, to expel or to include. */
@@ -68,6 +69,11 @@ interface LogOfOne extends ConsensusLog {
     @Override
     default void replaced() {
         throw new UnsupportedOperationException("nothing was lost");
+    }
+
+    @Override
+    default void watchContact(Consumer<Boolean> inTouch) {
+        inTouch.accept(true);
     }
 
     @Override
