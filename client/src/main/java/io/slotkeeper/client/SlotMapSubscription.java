@@ -35,7 +35,8 @@ public final class SlotMapSubscription implements AutoCloseable {
     private final List<Consumer<SlotMap>> listeners = new CopyOnWriteArrayList<>();
     private final SlotStream stream;
     private volatile State state = new State(SlotMap.empty());
-    private volatile boolean live;
+    private volatile boolean connected;
+    private volatile boolean closed;
 
     /** A map, the promise of the next one, and who waits for that. Not by stages of the promise: it would keep those that have given up. */
     private record State(SlotMap map, CompletableFuture<SlotMap> next, Set<Consumer<SlotMap>> waiters) {
@@ -74,9 +75,12 @@ public final class SlotMapSubscription implements AutoCloseable {
         return state.map();
     }
 
-    /** Whether a coordinator pushes the map now. While none does, the map may be out of date: ask the nodes as well. */
+    /**
+     * Whether a coordinator pushes the map now. While none does, the map may be out of date: ask the nodes as well. The empty map
+     * of a coordinator that knows no cluster yet does not count.
+     */
     public boolean live() {
-        return live;
+        return connected && !closed && map().version() > 0;
     }
 
     /** Where writes of a key go. Empty while no map is known, or nobody owns its slot. */
@@ -136,7 +140,7 @@ public final class SlotMapSubscription implements AutoCloseable {
     public void expect(Collection<String> nodes) {
         stream.expect(nodes, () -> {
             State before = state;
-            live = false;
+            connected = false;
             state = new State(SlotMap.empty());
             before.replaceBy(SlotMap.empty());
         });
@@ -147,9 +151,10 @@ public final class SlotMapSubscription implements AutoCloseable {
         stream.doubt();
     }
 
-    /** Ends the subscription. The last map stays. */
+    /** Ends the subscription. The last map stays, and is not {@link #live} any more. */
     @Override
     public void close() {
+        closed = true;
         stream.close();
     }
 
@@ -164,7 +169,7 @@ public final class SlotMapSubscription implements AutoCloseable {
                     ? SlotMap.of(frame.version(), frame.shards())
                     : before.map().with(frame.version(), frame.shards(), frame.removedShards());
             state = new State(map);
-            live = true;
+            connected = true;
             for (Consumer<SlotMap> listener : listeners) {
                 try {
                     listener.accept(map);
@@ -179,14 +184,14 @@ public final class SlotMapSubscription implements AutoCloseable {
 
         @Override
         public void connected(URI coordinator) {
-            live = map().version() > 0;
+            connected = true;
             said.remove(coordinator);
             LOG.info("Coordinator {} pushes the slot map.", coordinator);
         }
 
         @Override
         public void trouble(Trouble trouble) {
-            live = false;
+            connected = false;
             if (trouble.text().equals(said.put(trouble.coordinator(), trouble.text()))) {
                 LOG.debug("Still: {}", trouble);
             } else {

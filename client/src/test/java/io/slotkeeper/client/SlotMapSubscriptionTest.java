@@ -102,6 +102,35 @@ class SlotMapSubscriptionTest {
         }
     }
 
+    /** A coordinator that has not formed or observed a cluster yet knows less than the nodes. */
+    @Test
+    void anEmptyMapIsNotLive() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            CompletableFuture<Boolean> live = new CompletableFuture<>();
+            slots.addListener(map -> live.complete(slots.live()));
+
+            server.next().writeTextMessage("{\"type\":\"snapshot\",\"version\":0,\"shards\":[]}");
+
+            assertThat(live).succeedsWithin(SOON).isEqualTo(false);
+        }
+    }
+
+    @Test
+    void aClosedSubscriptionIsNotLive() throws Exception {
+        try (StreamServer server = new StreamServer()) {
+            SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()));
+            try (slots) {
+                server.next().writeTextMessage(Frames.snapshot("a", 5));
+                slots.awaitMap(SOON);
+                assertThat(slots.live()).isTrue();
+            }
+
+            assertThat(slots.live()).isFalse();
+            assertThat(slots.map().version()).isEqualTo(5);
+        }
+    }
+
     @Test
     void worksOnWithoutAnyCoordinator() throws Exception {
         int port = FreePorts.reserve();
