@@ -127,7 +127,7 @@ class ApplicationsIT {
     @Test
     void applicationsWorkWithoutACoordinatorOfTheirCluster(SystemCluster cluster) {
         int nobody = FreePorts.reserve();
-        try (StrangeCoordinator stranger = new StrangeCoordinator(nobody);
+        try (ScriptedCoordinator stranger = ScriptedCoordinator.ofAnotherCluster(nobody);
                 Applications applications = Applications.start(
                         cluster,
                         stranger.address() + ","

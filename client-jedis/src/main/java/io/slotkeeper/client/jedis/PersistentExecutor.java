@@ -23,7 +23,8 @@ import redis.clients.jedis.executors.ClusterCommandExecutor;
 
 /**
  * Runs a command with a key until it has an answer: follows redirections, waits for the next map when its node is away or refuses, and
- * sends again what may be sent again. Commands without a key are left to Jedis, which tries other nodes. Thread-safe.
+ * sends again what may be sent again. Commands without a key are left to Jedis, which tries other nodes, unless they
+ * must not run twice. Thread-safe.
  */
 final class PersistentExecutor extends ClusterCommandExecutor {
     /** For commands without a key: each attempt goes to the next node. */
@@ -32,6 +33,9 @@ final class PersistentExecutor extends ClusterCommandExecutor {
     private static final long LONGEST_PAUSE_MILLIS = 50;
     /** More redirections than a move needs: nodes disagree for a moment. */
     private static final int MANY_REDIRECTIONS = 3;
+
+    /** They change nothing, but Redis calls read-only just what reads data. */
+    private static final Set<String> QUESTIONS = Set.of("PING", "ECHO", "INFO", "TIME");
 
     private final FollowingProvider nodes;
     private final Resend resend;
@@ -59,7 +63,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
     protected <T> T execute(Connection connection, CommandObject<T> command) {
         Set<Integer> hashSlots = command.getArguments().getKeyHashSlots();
         if (hashSlots.size() != 1) {
-            return super.execute(connection, command);
+            return runWithoutKey(connection, command);
         }
         SlotMap known = nodes.slots().map();
         try {
@@ -69,6 +73,16 @@ final class PersistentExecutor extends ClusterCommandExecutor {
                 makeRoom(connection);
             }
             return repeat(hashSlots.iterator().next(), command, known, e);
+        }
+    }
+
+    /** Jedis sends it again after any {@link JedisConnectionException}. */
+    private <T> T runWithoutKey(Connection connection, CommandObject<T> command) {
+        try {
+            return run(connection, command);
+        } catch (JedisConnectionException e) {
+            requireRepeatable(command.getArguments(), e);
+            throw e;
         }
     }
 
@@ -126,12 +140,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         if (isFinal(failure)) {
             throw failure;
         } else if (failure instanceof JedisConnectionException) {
-            if (!mayRunTwice(command.getArguments())) {
-                throw new OutcomeUnknownException(
-                        "the connection broke before " + command.getArguments().getCommand()
-                                + " was answered: it may have run, or not",
-                        failure);
-            }
+            requireRepeatable(command.getArguments(), failure);
             waiting.check("connections break again and again", failure);
         } else {
             waiting.forNext(known, "the nodes refuse (" + failure.getMessage() + ")", failure);
@@ -142,10 +151,18 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         return failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage());
     }
 
+    private void requireRepeatable(CommandArguments arguments, JedisException broken) {
+        if (!mayRunTwice(arguments)) {
+            throw new OutcomeUnknownException(
+                    "the connection broke before " + arguments.getCommand() + " was answered: it may have run, or not",
+                    broken);
+        }
+    }
+
     private boolean mayRunTwice(CommandArguments arguments) {
         String name = new String(arguments.getCommand().getRaw(), StandardCharsets.UTF_8);
-        return resend.allows(
-                name, flags.getFlags(arguments).contains(CommandFlag.READONLY), word -> has(arguments, word));
+        boolean readOnly = flags.getFlags(arguments).contains(CommandFlag.READONLY) || QUESTIONS.contains(name);
+        return resend.allows(name, readOnly, word -> has(arguments, word));
     }
 
     private static boolean has(CommandArguments arguments, String word) {
