@@ -2,6 +2,7 @@ package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.Resend;
@@ -9,17 +10,24 @@ import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.client.jedis.OutcomeUnknownException;
+import io.slotkeeper.client.jedis.ShardedSubscription;
+import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
 
 /** The adapters at a primary and its replica, where the test decides what the nodes do and what the coordinator tells of it. */
@@ -79,6 +87,73 @@ class AdaptersIT {
         client.get("k");
         try (RedisProbe node = new RedisProbe(primary.address())) {
             node.command("CLIENT", "KILL", "TYPE", "normal");
+        }
+    }
+
+    @Test
+    void jedisLearnsFromARedirectionWhileNoMapIsPushed() {
+        try (SlotMapSubscription outside = SlotMapSubscription.to(
+                        Coordinators.at(coordinator.address()).withOutsideAddresses());
+                RedisClusterClient redis = jedis(outside, Resend.READS)) {
+            lose(coordinator, outside);
+            promoteReplica();
+            cluster.awaitHealthy(SOON);
+
+            redis.set("k", "redirected");
+
+            try (Connection next = redis.getConnectionFromSlot(0)) {
+                assertThat(next.getHostAndPort()).isEqualTo(new HostAndPort("localhost", replica.port()));
+            }
+        }
+    }
+
+    @Test
+    void aShardChannelOfJedisFindsItsSlotWhileNoMapIsPushed() {
+        assumeShardChannels();
+        CompletableFuture<String> subscribed = new CompletableFuture<>();
+        JedisShardedPubSub listener = new JedisShardedPubSub() {
+            @Override
+            public void onSSubscribe(String channel, int count) {
+                subscribed.complete(channel);
+                sunsubscribe();
+            }
+        };
+        String moved = HashTags.forSlot(NativeCluster.SLOTS - 1);
+        // The last map has all slots at the first of two primaries.
+        try (NativeCluster two = NativeCluster.start(RedisBinary.find(), 2, 0, Duration.ofMinutes(1));
+                ScriptedCoordinator former = new ScriptedCoordinator(inMap(two.primaryOf(0)));
+                SlotMapSubscription old = SlotMapSubscription.to(Coordinators.at(former.address()));
+                RedisClusterClient redis = JedisAdapter.following(old, Set.copyOf(two.addresses()))
+                        .builder()
+                        .build()) {
+            lose(former, old);
+
+            Future<?> listening =
+                    CompletableFuture.runAsync(() -> ShardedSubscription.follow(old, redis, listener, moved));
+
+            assertThat(subscribed).succeedsWithin(SOON).isEqualTo(moved);
+            assertThat(listening).succeedsWithin(SOON);
+        }
+    }
+
+    /** After it has told its map. */
+    private static void lose(ScriptedCoordinator lost, SlotMapSubscription subscription) {
+        Await.until(SOON, () -> "a map", subscription::live);
+        lost.close();
+        Await.until(SOON, () -> "the end of the stream", () -> !subscription.live());
+    }
+
+    private void promoteReplica() {
+        try (RedisProbe node = new RedisProbe(replica.address())) {
+            node.command("CLUSTER", "FAILOVER", "TAKEOVER");
+        }
+    }
+
+    private void assumeShardChannels() {
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            assumeThat(node.info("redis_version"))
+                    .as("a Redis that knows SSUBSCRIBE")
+                    .doesNotStartWith("6.");
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -42,6 +43,9 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     /** What Jedis's own table was last told. */
     private volatile SlotMap fed = SlotMap.empty();
+
+    /** Where that map has the nodes, by the addresses that they tell of each other. */
+    private volatile Map<HostAndPort, HostAndPort> reachedAt = Map.of();
 
     FollowingProvider(JedisAdapter adapter) {
         super(adapter.nodes(), adapter.config(), adapter.pool());
@@ -121,7 +125,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
                 try {
                     HostAndPort primary = shard.flatMap(Shard::primary)
                             .map(FollowingProvider::addressOf)
-                            .orElseGet(() -> super.getNode(slot));
+                            .orElseGet(() -> foundOwnerOf(slot));
                     return primary == null ? super.getConnectionFromSlot(slot) : getConnection(primary);
                 } catch (JedisConnectionException e) {
                     failure = e;
@@ -159,8 +163,14 @@ final class FollowingProvider extends ClusterConnectionProvider {
                         .shardOf(slot)
                         .flatMap(Shard::primary)
                         .map(FollowingProvider::addressOf)
-                        .orElseGet(() -> super.getNode(slot))
-                : super.getNode(slot);
+                        .orElseGet(() -> foundOwnerOf(slot))
+                : foundOwnerOf(slot);
+    }
+
+    /** By Jedis's own table; null if that has none. */
+    private HostAndPort foundOwnerOf(int slot) {
+        HostAndPort found = super.getNode(slot);
+        return found == null ? null : reachedAt.getOrDefault(found, found);
     }
 
     // ---- All nodes ----
@@ -214,6 +224,12 @@ final class FollowingProvider extends ClusterConnectionProvider {
                 List<Integer> owned = shard.slots().stream().boxed().toList();
                 shard.primary().ifPresent(primary -> cache.assignSlotsToNode(owned, addressOf(primary)));
             }
+            reachedAt = map.nodes()
+                    .filter(node -> !node.inside().equals(node.address()))
+                    .collect(Collectors.toMap(
+                            node -> HostAndPort.from(node.inside()),
+                            FollowingProvider::addressOf,
+                            (one, other) -> one));
             fed = map;
         }
     }

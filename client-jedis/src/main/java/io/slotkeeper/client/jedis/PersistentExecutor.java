@@ -18,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.executors.ClusterCommandExecutor;
 
@@ -109,6 +110,9 @@ final class PersistentExecutor extends ClusterCommandExecutor {
             return super.execute(connection, command);
         } catch (JedisConnectionException e) {
             nodes.dropIdle(connection.getHostAndPort());
+            throw e;
+        } catch (JedisMovedDataException e) {
+            nodes.renewSlotCache(connection);
             throw e;
         } finally {
             underWay.end(connection);

@@ -48,7 +48,11 @@ public final class ShardedSubscription {
             } finally {
                 underWay.end(connection);
             }
-        } catch (JedisConnectionException | JedisRedirectionException e) {
+        } catch (JedisRedirectionException e) {
+            // Does nothing while a map is pushed.
+            redis.refreshClusterTopology();
+            return true;
+        } catch (JedisConnectionException e) {
             return true;
         }
     }
