@@ -30,12 +30,16 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
 
     /** Whether another primary is about to be named: what is sent to the present one now may be in vain. */
     public boolean changing() {
-        return failingOver() || state.equals(SWITCHING_OVER);
+        return failingOver() || switchingOver();
     }
 
     /** Whether its primary is given up and the next one is not yet in charge. */
     public boolean failingOver() {
         return state.equals(FAILING_OVER);
+    }
+
+    boolean switchingOver() {
+        return state.equals(SWITCHING_OVER);
     }
 
     /** Whether the same nodes serve the same slots; epoch and state may differ. */

@@ -95,19 +95,19 @@ public final class SlotMap {
     }
 
     /**
-     * Primaries that were being failed over in the map before this one, and have a successor now. They may be dead or hang: what waits for
-     * their answers waits in vain. One that handed over in a switchover is not among them.
+     * Primaries of an earlier map that have a successor now. They may be dead or hang: what waits for their answers may wait in vain. One
+     * that was seen to hand over in a switchover is not among them; where versions were skipped, nobody knows what happened.
      */
     public List<Node> primariesLostSince(SlotMap before) {
+        boolean skipped = version != before.version + 1;
         return before.shards.values().stream()
-                .filter(Shard::failingOver)
+                .filter(shard -> skipped || !shard.switchingOver())
                 .flatMap(shard -> shard.primary().filter(former -> isSucceeded(shard.id(), former)).stream())
                 .toList();
     }
 
     private boolean isSucceeded(String shard, Node former) {
         return shard(shard)
-                .filter(now -> !now.failingOver())
                 .flatMap(Shard::primary)
                 .filter(primary -> !primary.id().equals(former.id()))
                 .isPresent();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
@@ -11,15 +13,23 @@ import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.client.jedis.OutcomeUnknownException;
 import io.slotkeeper.client.jedis.ShardedSubscription;
+import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.RedisAPI;
+import io.vertx.redis.client.RedisOptions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,6 +164,54 @@ class AdaptersIT {
             assumeThat(node.info("redis_version"))
                     .as("a Redis that knows SSUBSCRIBE")
                     .doesNotStartWith("6.");
+        }
+    }
+
+    @Test
+    void noCommandStaysWithAPrimaryWhoseFailoverWasNotSeen() {
+        Vertx vertx = Vertx.vertx();
+        try (FollowingClusterClient client = FollowingClusterClient.create(
+                slots, List.of(RedisURI.create("redis://" + primary.address())), RetryPolicy.DEFAULT)) {
+            RedisAdvancedClusterAsyncCommands<String, String> lettuce =
+                    client.connect().async();
+            RedisAPI redis = RedisAPI.api(FollowingRedis.create(
+                    vertx,
+                    slots,
+                    new RedisOptions().setConnectionString("redis://" + primary.address()),
+                    RetryPolicy.DEFAULT));
+            Supplier<List<Future<?>>> read = () ->
+                    List.of(lettuce.get("k"), redis.get("k").toCompletionStage().toCompletableFuture());
+            assertThat(read.get()).allSatisfy(answer -> assertThat(answer).succeedsWithin(SOON));
+
+            List<Future<?>> answers = new ArrayList<>();
+            replaceSilentPrimary(() -> answers.addAll(read.get()), () -> assertThat(answers)
+                    .allSatisfy(answer -> assertThat(answer).succeedsWithin(SOON)));
+        } finally {
+            vertx.close().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    @Test
+    void noShardChannelStaysWithAPrimaryWhoseFailoverWasNotSeen() {
+        assumeShardChannels();
+        try (ShardChannel channel = ShardChannel.open(coordinator.address(), List.of(primary.address()), "news")) {
+            channel.awaitMessages("at first");
+            replaceSilentPrimary(() -> {}, () -> channel.awaitMessages("from the successor"));
+            channel.assertEnds();
+        }
+    }
+
+    /** Both steps run while the primary answers nothing: one before it is replaced, one after the map has said so. */
+    private void replaceSilentPrimary(Runnable before, Runnable after) {
+        String former = inMap(primary);
+        primary.sigstop();
+        try {
+            before.run();
+            promoteReplica();
+            coordinator.skipTo(inMap(replica), former);
+            after.run();
+        } finally {
+            primary.sigcont();
         }
     }
 

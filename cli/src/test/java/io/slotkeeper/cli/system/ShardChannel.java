@@ -17,6 +17,7 @@ import io.vertx.redis.client.RedisOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
@@ -43,14 +44,12 @@ final class ShardChannel implements AutoCloseable {
         }
     };
 
-    private ShardChannel(SystemCluster cluster, String name) {
+    private ShardChannel(String coordinator, List<HostAndPort> nodes, String name) {
         this.name = name;
-        this.slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
-        this.jedis = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
-                .builder()
-                .build();
+        this.slots = SlotMapSubscription.to(Coordinators.at(coordinator));
+        this.jedis = JedisAdapter.following(slots, Set.copyOf(nodes)).builder().build();
         this.lettuce = FollowingClusterClient.create(
-                slots, List.of(RedisURI.create("redis://" + cluster.addresses().get(0))), RetryPolicy.DEFAULT);
+                slots, List.of(RedisURI.create("redis://" + nodes.get(0))), RetryPolicy.DEFAULT);
         this.connection = lettuce.connectPubSub();
         connection.addListener(new RedisPubSubAdapter<String, String>() {
             @Override
@@ -62,11 +61,7 @@ final class ShardChannel implements AutoCloseable {
         this.listening = CompletableFuture.runAsync(
                 () -> io.slotkeeper.client.jedis.ShardedSubscription.follow(slots, jedis, listener, name));
         this.redis = FollowingRedis.create(
-                vertx,
-                slots,
-                new RedisOptions()
-                        .setConnectionString("redis://" + cluster.addresses().get(0)),
-                RetryPolicy.DEFAULT);
+                vertx, slots, new RedisOptions().setConnectionString("redis://" + nodes.get(0)), RetryPolicy.DEFAULT);
         this.subscription = ShardedSubscription.follow(redis, name, message -> toVertx = message.toString())
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -74,7 +69,11 @@ final class ShardChannel implements AutoCloseable {
     }
 
     static ShardChannel open(SystemCluster cluster, String name) {
-        return new ShardChannel(cluster, name);
+        return open("127.0.0.1:" + cluster.httpPort(), cluster.addresses(), name);
+    }
+
+    static ShardChannel open(String coordinator, List<HostAndPort> nodes, String name) {
+        return new ShardChannel(coordinator, nodes, name);
     }
 
     /** Publishes until all have heard of it. */

@@ -45,6 +45,9 @@ import org.slf4j.LoggerFactory;
 public final class FollowingClusterClient extends RedisClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(FollowingClusterClient.class);
 
+    /** A former primary that still lives has answered by then: closed at once, it would leave writes with an unknown outcome. */
+    private static final long GRACE_MILLIS = 100;
+
     private static final long WARM_MILLIS = 2000;
     private static final long LONGEST_QUESTION_MILLIS = 1000;
 
@@ -140,15 +143,30 @@ public final class FollowingClusterClient extends RedisClusterClient {
             return;
         }
         boolean news = feed.isNews(map);
-        boolean someLeftOut = feed.take(map);
+        PartitionFeed.Losses losses = feed.take(map);
         if (news) {
-            refresh();
-            subscriptions.removeIf(ShardSubscriptions::isClosed);
-            subscriptions.forEach(channels -> channels.follow(map));
+            reroute(map);
         }
-        if (someLeftOut) {
+        if (!losses.failed().isEmpty()) {
             refreshLater();
         }
+        if (!losses.doubtful().isEmpty()) {
+            Future<?> unused = getResources()
+                    .eventExecutorGroup()
+                    .schedule(() -> giveUp(losses.doubtful()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void reroute(SlotMap map) {
+        refresh();
+        subscriptions.removeIf(ShardSubscriptions::isClosed);
+        subscriptions.forEach(channels -> channels.follow(map));
+    }
+
+    private void giveUp(List<Node> formerPrimaries) {
+        feed.leaveOut(formerPrimaries);
+        reroute(slots.map());
+        refreshLater();
     }
 
     /** No map tells of a replica's death, and the reads that were under way would wait for it until their timeout. */

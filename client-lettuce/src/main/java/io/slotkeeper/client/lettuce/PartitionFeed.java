@@ -46,15 +46,32 @@ final class PartitionFeed {
     }
 
     /**
-     * Takes a map.
+     * Primaries that a map has replaced, and that may answer no more.
      *
-     * @return whether a node is left out from now on
+     * @param failed were seen to fail over
+     * @param doubtful may as well have handed over in good health
      */
-    synchronized boolean take(SlotMap next) {
-        List<Node> lost = next.primariesLostSince(map);
-        lost.forEach(former -> lostAt.put(former.id(), System.nanoTime()));
+    record Losses(List<Node> failed, List<Node> doubtful) {}
+
+    /** Takes a map; the primaries that have failed are left out from now on. */
+    synchronized Losses take(SlotMap next) {
+        Map<Boolean, List<Node>> lost =
+                next.primariesLostSince(map).stream().collect(Collectors.partitioningBy(this::isFailingOver));
+        Losses losses = new Losses(lost.get(true), lost.get(false));
+        leaveOut(losses.failed());
         map = next;
-        return !lost.isEmpty();
+        return losses;
+    }
+
+    private boolean isFailingOver(Node primary) {
+        return map.shards().stream()
+                .filter(Shard::failingOver)
+                .flatMap(shard -> shard.primary().stream())
+                .anyMatch(primary::equals);
+    }
+
+    synchronized void leaveOut(List<Node> formerPrimaries) {
+        formerPrimaries.forEach(former -> lostAt.put(former.id(), System.nanoTime()));
     }
 
     /**

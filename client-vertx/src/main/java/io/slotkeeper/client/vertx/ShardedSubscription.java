@@ -42,6 +42,7 @@ public final class ShardedSubscription {
     /** Where it is subscribed, or tries to; all below is used on the context only. */
     private Optional<Place> place = Optional.empty();
 
+    private SlotMap followed;
     private boolean redirected;
     private boolean closed;
 
@@ -55,6 +56,7 @@ public final class ShardedSubscription {
         this.listener = listener;
         this.context = client.vertx().getOrCreateContext();
         this.begun = context.promise();
+        this.followed = client.slots().map();
         this.following = map -> context.runOnContext(none -> follow(map));
         this.deadline = System.nanoTime() + client.policy().patience().toNanos();
     }
@@ -94,13 +96,15 @@ public final class ShardedSubscription {
 
     /** Leaves a node that has given up the slot, or was given up itself. A replica is told by its primary, and may stay. */
     private void follow(SlotMap map) {
+        boolean lost = map.primariesLostSince(followed).stream().anyMatch(this::isHere);
+        followed = map;
         boolean served = place.isEmpty()
                 || map.shardOf(slot)
                         .filter(shard -> !shard.failingOver()
                                 || shard.replicas().stream().anyMatch(this::isHere))
                         .filter(shard -> shard.nodes().anyMatch(this::isHere))
                         .isPresent();
-        if (!served && !closed) {
+        if ((lost || !served) && !closed) {
             later(map);
         }
     }
