@@ -6,7 +6,8 @@ import java.util.Objects;
 /**
  * How far an adapter goes before the application hears of a failure.
  *
- * @param patience how long a command waits in all for a node that serves it
+ * @param patience how long a command waits in all for a node that serves it; the wait for that node's answer, and for Lettuce to
+ *     connect to it again, is up to the client's own timeout
  * @param resend what is sent again although it may have run
  */
 public record RetryPolicy(Duration patience, Resend resend) {
