@@ -81,7 +81,8 @@ public final class Access {
             passwords = Optional.of(AccessPasswords.read(options.passwords().get()));
         }
         if (options.identity().isPresent()) {
-            var keys = ServedIdentity.read(vertx, options.identity().get());
+            AccessOptions.Identity files = options.identity().get();
+            var keys = PemPair.read(files.certificate(), files.key()).keys();
             if (identity.isPresent()) {
                 identity.get().replace(keys);
             } else {

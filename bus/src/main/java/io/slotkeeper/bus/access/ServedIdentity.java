@@ -1,7 +1,5 @@
 package io.slotkeeper.bus.access;
 
-import io.vertx.core.Vertx;
-import io.vertx.core.net.PemKeyCertOptions;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -12,15 +10,6 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /** A certificate that can be replaced while servers and clients show it: each new connection gets the present one. */
 final class ServedIdentity extends X509ExtendedKeyManager {
     private volatile X509ExtendedKeyManager current;
-
-    /** Reads the files. Blocks. */
-    static X509ExtendedKeyManager read(Vertx vertx, AccessOptions.Identity files) throws Exception {
-        return (X509ExtendedKeyManager) new PemKeyCertOptions()
-                .addCertPath(files.certificate().toString())
-                .addKeyPath(files.key().toString())
-                .getKeyManagerFactory(vertx)
-                .getKeyManagers()[0];
-    }
 
     ServedIdentity(X509ExtendedKeyManager first) {
         this.current = first;

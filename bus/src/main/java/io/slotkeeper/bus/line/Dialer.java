@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,12 +116,15 @@ final class Dialer {
         attempt.process = "";
         int patience = attempt.silent ? PATIENCE_WITH_THE_SLOW_TICKS : PATIENCE_TICKS;
         client.connect(address)
-                .onSuccess(socket -> switchboard.connected(
-                        socket,
-                        Rights.ALL,
-                        patience,
-                        process -> introduced(address, attempt, process),
-                        () -> closed(address, attempt)))
+                .onSuccess(socket -> {
+                    Optional<SSLSession> session = Optional.ofNullable(socket.sslSession());
+                    switchboard.connected(
+                            socket, Rights.ALL, patience, process -> introduced(address, attempt, process), () -> {
+                                // To go on with it would show the certificate of then, which may count no more.
+                                session.ifPresent(SSLSession::invalidate);
+                                closed(address, attempt);
+                            });
+                })
                 .onFailure(e -> {
                     LOG.trace("No coordinator at {}: {}", address, e.getMessage());
                     identity.ifPresent(own -> own.refused(e));

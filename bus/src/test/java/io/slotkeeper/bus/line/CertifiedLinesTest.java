@@ -10,11 +10,15 @@ import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.testkit.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,6 +128,51 @@ class CertifiedLinesTest {
         Awaitility.await().during(LONG_ENOUGH).until(() -> !answers(stranger, REQUESTS) && !answers(other, REQUESTS));
         Lines c2 = dialling(coordinator, address);
         Awaitility.await().until(() -> answers(c2, REQUESTS));
+    }
+
+    /** TLS would go on with the session from before, and so show the former certificate again and again. */
+    @Test
+    void aLineThatBreaksAfterAChangeOfAuthorityComesBack(@TempDir Path place) {
+        Certificates.in(place);
+        try (ClusterIdentity ofC1 =
+                        identity(place, "c1", ClusterRole.COORDINATOR).orElseThrow();
+                ClusterIdentity ofA1 = identity(place, "a1", ClusterRole.AGENT).orElseThrow()) {
+            LineStation c1 = station(Optional.of(ofC1));
+            List<NetSocket> relayed = new CopyOnWriteArrayList<>();
+            dialling(Optional.of(ofA1), relay(listen(c1), relayed)).answer(ORDERS, Future::succeededFuture);
+            Awaitility.await().until(() -> answers(c1.lines(), ORDERS));
+            List<X509Certificate> before = List.of(shown(ofC1), shown(ofA1));
+
+            Certificates.in(place);
+            Certificates.member(place, "c1", ClusterRole.COORDINATOR.unit());
+            Certificates.member(place, "a1", ClusterRole.AGENT.unit());
+            ofC1.watch();
+            ofA1.watch();
+            Awaitility.await().until(() -> !before.contains(shown(ofC1)) && !before.contains(shown(ofA1)));
+            List.copyOf(relayed).forEach(socket -> socket.close().await());
+
+            Awaitility.await().until(() -> answers(c1.lines(), ORDERS));
+        }
+    }
+
+    private static X509Certificate shown(ClusterIdentity identity) {
+        return identity.keys().getCertificateChain(identity.keys().getClientAliases("EC", null)[0])[0];
+    }
+
+    /** An address that leads to another one, by connections that a test can close. */
+    private SocketAddress relay(SocketAddress to, List<NetSocket> taken) {
+        Vertx vertx = Vertx.vertx();
+        running.add(vertx);
+        NetClient onward = vertx.createNetClient();
+        NetServer server = vertx.createNetServer().connectHandler(near -> {
+            taken.add(near.pause());
+            onward.connect(to).onSuccess(far -> {
+                near.pipeTo(far);
+                far.pipeTo(near);
+            });
+        });
+        return SocketAddress.inetSocketAddress(
+                server.listen(0, "127.0.0.1").await().actualPort(), "127.0.0.1");
     }
 
     @Test

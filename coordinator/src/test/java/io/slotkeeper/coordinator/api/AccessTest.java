@@ -183,6 +183,20 @@ class AccessTest {
         }
     }
 
+    /** As in the middle of a renewal. */
+    @Test
+    void aCertificateWithTheKeyOfAnotherIsNotTaken() throws IOException {
+        Certificates one = Certificates.in(dir);
+        Certificates other = Certificates.in(Files.createDirectory(dir.resolve("other")));
+        AccessOptions options = new AccessOptions(
+                Optional.empty(), Optional.of(new AccessOptions.Identity(one.certificate(), other.key())));
+        Vertx vertx = Vertx.vertx();
+
+        assertThatThrownBy(() -> RunningApi.await(Access.open(vertx, options)))
+                .hasStackTraceContaining("is not the key of the certificate");
+        RunningApi.await(vertx.close());
+    }
+
     private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
