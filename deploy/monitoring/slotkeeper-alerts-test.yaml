@@ -36,6 +36,19 @@ tests:
       - eval_time: 2m
         alertname: SlotkeeperNoLeader
         exp_alerts: []
+  - name: no coordinator is left to say so
+    interval: 15s
+    input_series:
+      - series: slotkeeper_leader{instance="c1:8080", job="slotkeeper"}
+        values: 1x4 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SlotkeeperNoLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, job: slotkeeper}
+            exp_annotations:
+              summary: The coordinators have no leader, so no primary that dies is replaced.
+              description: A majority of them must run and reach each other. Redis serves on meanwhile.
   - name: nobody leads
     interval: 15s
     input_series:

@@ -11,7 +11,8 @@ groups:
           summary: Some slots take no writes.
           description: "`slotkeeper status` says which, why, and what helps."
       - alert: SlotkeeperNoLeader
-        expr: sum by (job) (slotkeeper_leader) == 0
+        # Also for a day after the last of them was heard.
+        expr: count by (job) (max_over_time(slotkeeper_leader[1d])) unless on (job) slotkeeper_leader == 1
         for: 30s
         labels:
           severity: critical

@@ -16,7 +16,8 @@ spec:
         summary: "Some slots take no writes."
         description: "`slotkeeper status` says which, why, and what helps."
     - alert: "SlotkeeperNoLeader"
-      expr: "sum by (job) (slotkeeper_leader) == 0"
+      expr: "count by (job) (max_over_time(slotkeeper_leader[1d])) unless on (job)\
+        \ slotkeeper_leader == 1"
       for: "30s"
       labels:
         severity: "critical"

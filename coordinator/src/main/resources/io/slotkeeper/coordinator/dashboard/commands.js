@@ -11,7 +11,7 @@ const node = (wanted) => model.status.nodes.find(({ agent }) => agent === wanted
 offer('adopt', () => custody('adopt'));
 offer('observe', () => custody('observe'));
 offer('release', () => custody('release'));
-offer('resume', () => resume());
+offer('resume', (option, id) => resume(id));
 offer('rebalance', rebalance);
 offer('failover', (id, option, agent) => failover(shard(id), agent && node(agent).id));
 offer('reassign', (id) => reassign(shard(id)));

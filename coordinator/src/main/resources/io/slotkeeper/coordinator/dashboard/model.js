@@ -9,6 +9,8 @@ const CALM_MILLIS = 2000;
 const RARE_MILLIS = 10_000;
 /** A large cluster is asked less often: nobody is kept busy for more than a tenth of the time. */
 const REST = 9;
+/** An answer that never came says nothing of the size of the cluster. */
+const LONGEST_REST_MILLIS = 5_000;
 const SILENT_AFTER = 2;
 
 export const model = {
@@ -143,7 +145,7 @@ class Reader {
     }
     this.busy = false;
     const ended = performance.now();
-    this.restUntil = ended + REST * (ended - began);
+    this.restUntil = ended + Math.min(LONGEST_REST_MILLIS, REST * (ended - began));
     changed();
     const pause = this.rhythm();
     if (model.login) return;

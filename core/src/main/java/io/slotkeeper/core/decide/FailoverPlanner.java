@@ -130,7 +130,8 @@ public record FailoverPlanner(FailoverSettings settings) {
         return switch (reason) {
             case MAINTENANCE_PAUSE ->
                 (view.replicas().isEmpty() ? "" : failover + " promotes a replica all the same.")
-                        + " `slotkeeper resume` ends the pause.";
+                        + " `slotkeeper resume` ends a pause of all shards, `slotkeeper resume --shard "
+                        + view.shard().id() + "` one of this shard.";
             case REPLICAS_LAG -> failover + " promotes the best all the same, without what it lacks.";
             case NO_ELIGIBLE_REPLICA -> " Start " + view.primary().name() + " again." + lastResort(view);
             default -> "";

@@ -133,7 +133,7 @@ class FailoverPlannerTest {
                 OptionalLong.empty(), new GuardContext.Leader(0, 0, true), 0, Map.of(), Map.of(), true);
         assertThat(skip(shard(gone(1), up(2)), paused)).isEqualTo(SkipReason.MAINTENANCE_PAUSE);
         assertThat(((Decision.Skip) decide(shard(gone(1), up(2)), paused)).text())
-                .contains("`slotkeeper failover s1`", "`slotkeeper resume`");
+                .contains("`slotkeeper failover s1`", "`slotkeeper resume`", "`slotkeeper resume --shard s1`");
         assertThat(decide(shard(up(1), up(2)), paused)).isInstanceOf(Decision.Stay.class);
         NodeSight emptied = sight(1, ProcessState.UP, with(view(1), "another history", 0, 0));
         assertThat(decide(shard(emptied, up(2)), paused)).isInstanceOf(Decision.Promote.class);
