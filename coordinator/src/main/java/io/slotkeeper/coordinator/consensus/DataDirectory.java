@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * manifest    whose it is; written last, so a directory with it was set up completely
  * watermark   highest applied index
  * raft/       Ratis's log segments and snapshots
+ * spare*      room for when the disk is full
  * seeds       where the other coordinators were last, for the next start
  * </pre>
  */
@@ -44,6 +45,7 @@ final class DataDirectory implements AutoCloseable {
 
     private Watermark watermark;
     private SpareRoom spareRoom;
+    private VoteFile voteFile;
     private boolean isNew;
 
     private DataDirectory(Path root, FileChannel lock) {
@@ -105,7 +107,7 @@ final class DataDirectory implements AutoCloseable {
         Files.createDirectories(log.resolve("current"));
         Files.createDirectories(log.resolve("sm"));
         Files.writeString(
-                log.resolve("current").resolve("raft-meta"),
+                VoteFile.in(log),
                 "term=" + FIRST_TERM + "\nvotedFor=\n",
                 StandardOpenOption.CREATE,
                 StandardOpenOption.SYNC);
@@ -125,6 +127,7 @@ final class DataDirectory implements AutoCloseable {
             new LogInspection(group, watermark.value()).run();
         }
         spareRoom = SpareRoom.take(root);
+        voteFile = VoteFile.withReserve(root, group);
     }
 
     /** This directory, for the decision whether its coordinator may take part. */
@@ -277,6 +280,10 @@ final class DataDirectory implements AutoCloseable {
         return spareRoom;
     }
 
+    VoteFile voteFile() {
+        return voteFile;
+    }
+
     Watermark watermark() {
         return watermark;
     }
@@ -346,9 +353,6 @@ final class DataDirectory implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public void close() {
-        if (spareRoom != null) {
-            spareRoom.close();
-        }
         try {
             if (watermark != null) {
                 watermark.close();

@@ -143,7 +143,7 @@ final class LogInspection {
 
     /** Terms that went back would let this coordinator vote twice in one term. */
     private void inspectMetadata(boolean hasEntries) throws IOException {
-        Path file = group.resolve("current").resolve("raft-meta");
+        Path file = VoteFile.in(group);
         if (!Files.exists(file)) {
             if (hasEntries) {
                 throw DataDirectoryException.damaged(file, "is missing");

@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -51,9 +52,12 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final GroupMembers members;
     private final VoterConnections voters;
     private final LeaderWatch leaderWatch;
+    private final DiskWatch diskWatch;
     private final GroupContact contact = new GroupContact();
     /** What the leader had committed when it was first heard; -1 until then. */
     private volatile long catchUpGoal = -1;
+    /** Kept from the start on, since a server that is closed hands it out no more. */
+    private volatile Optional<DivisionInfo> started = Optional.empty();
 
     private RatisConsensusLog(
             ConsensusOptions options, DataDirectory directory, Listener listener, ConsensusTuning tuning)
@@ -80,6 +84,7 @@ public final class RatisConsensusLog implements ConsensusLog {
                 server, group, () -> members.current(server), () -> !isLeader() && leader().isPresent());
         this.leaderWatch = new LeaderWatch(
                 server, group, () -> members.current(server), this::leader, contact, options.identity());
+        this.diskWatch = new DiskWatch(directory.spareRoom(), directory.voteFile(), machine.failure()::complete);
     }
 
     /** The term in which this server leads; empty when it does not. */
@@ -127,9 +132,10 @@ public final class RatisConsensusLog implements ConsensusLog {
             requireFreePort(options);
             log = new RatisConsensusLog(options, directory, listener, tuning);
             log.server.start();
+            log.started = Optional.of(log.server.getDivision(log.group).getInfo());
             log.voters.open();
             log.leaderWatch.open();
-            directory.spareRoom().watch(log.machine.failure()::complete);
+            log.diskWatch.open();
             return log;
         } catch (IOException e) {
             throw notStarted(options, e);
@@ -214,7 +220,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         try {
             return server.getDivision(group).getInfo().getCurrentTerm();
         } catch (IOException e) {
-            throw new UncheckedIOException("the consensus log of " + self + " has lost its group " + group, e);
+            throw lost(e);
         }
     }
 
@@ -364,8 +370,10 @@ public final class RatisConsensusLog implements ConsensusLog {
         machine.closing();
         voters.close();
         leaderWatch.close();
+        diskWatch.close();
         try {
             closeServer();
+            started.ifPresent(last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));
         } finally {
             proposals.close();
             directory.close();

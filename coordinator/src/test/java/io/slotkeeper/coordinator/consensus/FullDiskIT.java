@@ -100,6 +100,57 @@ class FullDiskIT {
     }
 
     @Test
+    void anElectionWithoutAnyRoomCostsNeitherTheTermNorTheDirectory() throws Exception {
+        String leader = group.awaitLeader();
+        String full = group.followerOf(leader);
+        LogGroup.commit(group.running.get(leader), 1);
+        long end = group.running.get(leader).state().nextSequence();
+        await().atMost(TIMEOUT).until(() -> group.running.get(full).state().nextSequence() == end);
+        long term = group.running.get(full).term();
+        Path vote = voteFile(full);
+        // As if whoever fills the disk took all that becomes free.
+        Path disk = disks.get(full).path();
+        Files.createLink(disk.resolve("room-of-vote"), vote);
+        Files.createLink(disk.resolve("room-of-spare"), directory.resolve(full).resolve(SpareRoom.FILE));
+        disks.get(full).fill();
+
+        group.stop(leader);
+        await().atMost(TIMEOUT).until(() -> Files.size(vote) == 0);
+        group.stop(group.followerOf(full));
+        group.stop(full);
+
+        assertThat(vote).content().contains("votedFor=" + full);
+        disks.get(full).free();
+        RatisConsensusLog returned = group.start(full);
+        assertThat(returned.term()).isGreaterThan(term);
+        group.start(leader);
+        await().atMost(TIMEOUT).until(() -> returned.state().nextSequence() == end);
+    }
+
+    /** So it is after a disk that was full between two looks. */
+    @Test
+    void aCoordinatorThatHasLostItsVoteEndsWhileItKnowsTheTerm() throws Exception {
+        String leader = group.awaitLeader();
+        group.stop(group.followerOf(leader));
+        group.stop(group.followerOf(leader));
+        long term = group.running.get(leader).term();
+
+        Files.write(voteFile(leader), new byte[0]);
+
+        assertThat(group.running.get(leader).failed())
+                .succeedsWithin(TIMEOUT)
+                .asString()
+                .contains("the term and the vote could not be written");
+        group.stop(leader);
+        assertThat(group.start(leader).term()).isEqualTo(term);
+    }
+
+    private Path voteFile(String id) {
+        String name = group.options(id).groupId("test").toString();
+        return VoteFile.in(directory.resolve(id).resolve("raft").resolve(name));
+    }
+
+    @Test
     void aFollowerWithoutRoomSaysSoAndNobodyWaitsForIt() throws Exception {
         String leader = group.awaitLeader();
         String full = group.followerOf(leader);
