@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,17 @@ class FullDiskIT {
 
     private final Map<String, SmallDisk> disks = new HashMap<>();
     private LogGroup group;
+
+    /** A thread of Ratis ends by an exception when a leader's log has failed, and would fail whichever wait is under way. */
+    @BeforeAll
+    static void letThreadsOfAFailedLogEnd() {
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
+
+    @AfterAll
+    static void watchAllThreadsAgain() {
+        Awaitility.catchUncaughtExceptionsByDefault();
+    }
 
     @BeforeEach
     void mount() throws Exception {
