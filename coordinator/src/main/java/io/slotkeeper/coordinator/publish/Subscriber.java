@@ -23,7 +23,7 @@ final class Subscriber {
     static final int BUFFER_LIMIT = 64 * 1024;
 
     /**
-     * Pings that may be unanswered. With one each 10 s, a stream is closed 30 to 40 s after its client fell silent, and
+     * Pings that may be unanswered. With one each 10 s, a stream is closed 40 to 50 s after its client fell silent, and
      * a client that pauses for 30 s is never closed.
      */
     static final int UNANSWERED_PINGS = 3;
