@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads where the node's data comes from, and notes in the data of a primary how far it is, once a second while it changes. The note is the
+ * Reads where the node's data comes from, and notes in the data of a primary how far it is, twice a second while it changes. The note is the
  * code of a function library that does nothing: no key, so clients that count, list or flush keys do not meet it, and yet it is in every
  * copy, dump and append-only file.
  *
@@ -58,7 +58,7 @@ public final class DataWatch {
     /**
      * Watches nothing yet.
      *
-     * @param listener gets a report once a second, and when another process or history is found
+     * @param listener gets a report at least once a second, and when another process or history is found
      */
     public DataWatch(Vertx vertx, AgentOptions options, Consumer<DataReport> listener) {
         this.agent = options.name();

@@ -13,12 +13,16 @@ public final class DataMemory {
     private static final long ROUND_NANOS = 1_000_000_000;
     private static final long LEAST_NANOS = 50_000_000;
     private static final long SOON_NANOS = 200_000_000;
+    /** Half a second with the heartbeat that follows. An append-only file that lacks only what came after the last note passes for whole. */
+    private static final long WRITTEN_NANOS = 450_000_000;
 
     private Optional<DataReport> newest = Optional.empty();
     /** Of the process before the present one. */
     private Lineage former = Lineage.NONE;
     /** What the node said last. */
     private Optional<NodeView> seen = Optional.empty();
+    /** Its replication offset when it was last asked about its data. */
+    private long toldOffset;
     /** The present process has read a dump that ends before what the one before it had reached. */
     private boolean beganEarlier;
     /** The present process took the place of a primary, and does not say where its data comes from. */
@@ -83,12 +87,13 @@ public final class DataMemory {
             former = newest.flatMap(DataReport::lineage).orElse(Lineage.NONE);
         }
         newest = Optional.of(report);
+        toldOffset = seen.map(NodeView::offset).orElse(0L);
         return another;
     }
 
     /**
      * Whether the node is to be asked: another process or history is there, a replica's link has just broken, its data does not say yet that a
-     * leader has let it count, or it is time.
+     * leader has let it count, or it is time, which is sooner for a primary that has passed writes on.
      *
      * @param nanos since it was last asked
      */
@@ -96,7 +101,8 @@ public final class DataMemory {
         return nanos >= ROUND_NANOS
                 || newest.filter(report -> report.isAbout(view)).isEmpty()
                 || (nanos >= LEAST_NANOS && newest.get().isOutdated(view))
-                || (nanos >= SOON_NANOS && mayNote(view) && isUnmarked());
+                || (nanos >= SOON_NANOS && mayNote(view) && isUnmarked())
+                || (nanos >= WRITTEN_NANOS && mayNote(view) && view.offset() != toldOffset);
     }
 
     /** Whether its data does not say yet how new it is: if all nodes died now, nobody could tell. */

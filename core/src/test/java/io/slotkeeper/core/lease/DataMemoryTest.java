@@ -91,21 +91,44 @@ class DataMemoryTest {
         assertThat(memory.next(HISTORY, 5).outlived()).isEqualTo(7);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "written to,           PRIMARY, 950, 500,  true",
+        "just asked,           PRIMARY, 950, 400,  false",
+        "at rest,              PRIMARY, 900, 900,  false",
+        "at rest for a second, PRIMARY, 900, 1000, true",
+        "a replica notes none, REPLICA, 950, 900,  false",
+    })
+    void writesAreNotedWithinHalfASecond(String what, NodeRole role, long offset, long millis, boolean due) {
+        DataMemory memory = new DataMemory();
+        memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN, role, 900));
+        memory.told(report(memory.next(HISTORY, 900)));
+
+        NodeView later = view("run-1", HISTORY, Resumed.UNKNOWN, role, offset);
+        memory.seen(later);
+
+        assertThat(memory.isDue(later, millis * 1_000_000)).isEqualTo(due);
+    }
+
     private static DataReport report(Lineage lineage) {
         return new DataReport("a1", "run-1", HISTORY, Optional.of(lineage), 1, -1, 0, "");
     }
 
     private static NodeView view(String runId, String history, Resumed resumed) {
+        return view(runId, history, resumed, NodeRole.PRIMARY, 900);
+    }
+
+    private static NodeView view(String runId, String history, Resumed resumed, NodeRole role, long offset) {
         return new NodeView(
                 new NodeId("0".repeat(39) + "1"),
                 runId,
                 "7.0.15",
-                NodeRole.PRIMARY,
+                role,
                 Optional.empty(),
                 history,
-                900,
-                false,
-                false,
+                offset,
+                role == NodeRole.REPLICA,
+                role == NodeRole.REPLICA,
                 50,
                 1,
                 SlotSet.all(),
