@@ -88,7 +88,7 @@ class SimulatorTest {
         "LEASE_NOT_WAITED_FOR,   false,    0, more than one node accepts writes",
         "PROMISE_IGNORED,        false,    0, more than one node accepts writes",
         "PRIMARY_NOT_RECHECKED,  false,    0, takes no writes",
-        "DEADLINE_NOT_RECHECKED, false, 5760, more than one node accepts writes",
+        "DEADLINE_NOT_RECHECKED, false,  730, more than one node accepts writes",
         "UNCOMMITTED_OBEYED,     false,    0, before it is committed",
         "DISK_FORGETS,           false,    0, a committed record was replaced",
         "SYNC_NOT_HELD,          false, 2290, a full copy",
