@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
                         settings.forget();
                     }
                     // A replica refuses it, and hears of it from its primary.
-                    return node.runAndRead(List.of(NodeRequests.of("FUNCTION", "DELETE", DataWatch.LIBRARY)))
+                    return node.runAndRead(List.of(NodeRequests.of("FUNCTION", "DELETE", LineageNote.LIBRARY)))
                             .map(read -> put.read());
                 });
     }

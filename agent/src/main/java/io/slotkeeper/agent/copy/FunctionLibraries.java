@@ -2,11 +2,11 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
@@ -38,7 +38,7 @@ public final class FunctionLibraries {
             RespWriter out = new RespWriter();
             for (int i = 0; i < libraries.size(); i++) {
                 NodeReply library = libraries.element(i);
-                if (!library.fields().getOrDefault("library_name", "").equals(DataWatch.LIBRARY)) {
+                if (!library.fields().getOrDefault("library_name", "").equals(LineageNote.LIBRARY)) {
                     load(library, out);
                 }
             }

@@ -160,7 +160,7 @@ public final class LeaseGuard implements Guardian {
     }
 
     private EndorseReply answer(EndorseRequest request) {
-        EndorseReply reply = promises.answer(request, node.state().view(), data.notedElection(), System.nanoTime());
+        EndorseReply reply = promises.answer(request, node.state().view(), data, System.nanoTime());
         LOG.debug("Asked to endorse {}: {} {}", request.primary(), reply.promised(), reply.text());
         return reply;
     }

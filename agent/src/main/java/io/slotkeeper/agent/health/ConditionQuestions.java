@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.health;
 
-import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.redis.client.Request;
 import java.nio.charset.StandardCharsets;
@@ -103,7 +103,7 @@ final class ConditionQuestions {
             libraries.put(fields.getOrDefault(NAME, ""), digest(fields.getOrDefault(CODE, "")));
         }
         // The agents' own: it tells of each shard's data, so it is nowhere the same.
-        libraries.remove(DataWatch.LIBRARY);
+        libraries.remove(LineageNote.LIBRARY);
         return Optional.of(libraries);
     }
 

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.lease.DataMemory;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Lineage;
@@ -30,16 +31,13 @@ import org.slf4j.LoggerFactory;
  * <p>Over a connection of its own: the note is a write, and waits while somebody has paused writes. All on the agent's event loop.
  */
 public final class DataWatch {
-    /** The function library with the note. */
-    public static final String LIBRARY = "slotkeeper";
-
     private static final Logger LOG = LoggerFactory.getLogger(DataWatch.class);
     private static final long ROUND_NANOS = 1_000_000_000;
     private static final List<Request> QUESTIONS = List.of(
             NodeRequests.INFO_SERVER,
             NodeRequests.INFO_REPLICATION,
             NodeRequests.of("INFO", "persistence"),
-            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", LIBRARY, "WITHCODE"));
+            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", LineageNote.LIBRARY, "WITHCODE"));
 
     private final String agent;
     private final NodeCommands node;
@@ -112,7 +110,7 @@ public final class DataWatch {
             }
             long changes = InfoReply.parse(replies.get(2).text()).number("rdb_changes_since_last_save", 0);
             Optional<Lineage> lineage = lineage(replies.get(3));
-            take(report(server, replication, lineage));
+            take(report(server, replication, lineage), replication);
             examineLink(replication, server.number("uptime_in_seconds", 0));
             boolean due = lineage.isPresent()
                     && (changes != notedChanges || memory.isUnmarked())
@@ -145,16 +143,19 @@ public final class DataWatch {
                         : Lineage.parse(libraries.element(0).fields().getOrDefault("library_code", "")));
     }
 
-    private void take(DataReport report) {
-        if (memory.told(report)) {
+    private void take(DataReport report, InfoReply replication) {
+        if (memory.newest()
+                .filter(before -> before.runId().equals(report.runId()))
+                .isEmpty()) {
             notedChanges = -1;
         }
-        listener.accept(report);
+        listener.accept(memory.told(report, replication.offset()));
     }
 
     private Future<Void> note(InfoReply server, InfoReply replication, long changes) {
         Lineage next = memory.next(replication.text("master_replid"), replication.offset());
-        return node.run(List.of(NodeRequests.of("FUNCTION", "LOAD", "REPLACE", code(next))))
+        List<String> words = LineageNote.command(next);
+        return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
                 .map(replies -> {
                     if (replies.get(0).isError()) {
                         // As any other write, for example when memory is used up. The next round tries again.
@@ -163,16 +164,10 @@ public final class DataWatch {
                                 replies.get(0).error());
                     } else {
                         notedChanges = changes + 1;
-                        take(report(server, replication, Optional.of(next)));
+                        take(report(server, replication, Optional.of(next)), replication);
                     }
                     return null;
                 });
-    }
-
-    private static String code(Lineage lineage) {
-        return "#!lua name=" + LIBRARY + "\n"
-                + "-- Slotkeeper notes here how new this data is, so that old data never replaces newer.\n"
-                + "redis.register_function('slotkeeper_lineage', function() return '" + lineage.text() + "' end)";
     }
 
     private DataReport report(InfoReply server, InfoReply replication, Optional<Lineage> lineage) {

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.agent.lineage.DataWatch;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.resp.Answer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
             String code = new String(library, StandardCharsets.UTF_8);
             named.put(name(code), code);
         }
-        named.remove(DataWatch.LIBRARY);
+        named.remove(LineageNote.LIBRARY);
         return named;
     }
 

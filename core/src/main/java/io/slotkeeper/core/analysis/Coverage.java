@@ -27,6 +27,11 @@ import java.util.Optional;
  * the primary has hardly been written to since                                  LESS
  *                             has been written to                               APART
  * lineages ({@link Lineage}): alike, and the replica is beyond its dump         LESS
+ *                             alike, its file does not say where it ends, the
+ *                             replica has writes after the note, and
+ *                                 the primary has no more keys, and has taken
+ *                                 no write since its start                      LESS
+ *                                 any other                                     UNKNOWN
  *                             the primary's covers the replica's                ALL
  *                             the replica's covers the primary's, and that one
  *                             has hardly been written to since                  LESS
@@ -165,16 +170,36 @@ public enum Coverage {
 
     private static Coverage byLineage(NodeSight primary, NodeSight replica, Lineage mine, Lineage theirs) {
         if (mine.covers(theirs)) {
-            return theirs.covers(mine) && isBeyondDump(primary, replica) ? LESS : ALL;
+            return theirs.covers(mine) ? ofSameNote(primary, replica) : ALL;
         }
         return theirs.covers(mine) ? lessOrApart(primary, replica) : APART;
     }
 
+    /**
+     * An append-only file may end anywhere behind its last note, so the replica takes over as after any crash. But the file may be whole as well:
+     * no write that the replica is seen to lack is given up for a guess.
+     */
+    private static Coverage ofSameNote(NodeSight primary, NodeSight replica) {
+        if (!primary.view().orElseThrow().resumed().replicationId().isEmpty()) {
+            return isBeyondDump(primary, replica) ? LESS : ALL;
+        }
+        if (replica.data().filter(DataReport::beyondNote).isEmpty()) {
+            return ALL;
+        }
+        boolean mayBeAhead = primary.view().orElseThrow().keys()
+                > replica.view().orElseThrow().keys();
+        return isUntouched(primary) && !mayBeAhead ? LESS : UNKNOWN;
+    }
+
+    /** Its report on the data may be a second older than its view. */
+    private static boolean isUntouched(NodeSight primary) {
+        return primary.data().filter(DataReport::untouched).isPresent()
+                && primary.view().orElseThrow().refusesWrites();
+    }
+
     /** Offsets go on through a promotion: a primary that died before it could note one may have fed the replica under another id. */
     private static boolean isBeyondDump(NodeSight primary, NodeSight replica) {
-        return !primary.view().orElseThrow().resumed().replicationId().isEmpty()
-                && replica.view().orElseThrow().synced()
-                && replica.offset() > primary.offset();
+        return replica.view().orElseThrow().synced() && replica.offset() > primary.offset();
     }
 
     /** The replica holds more of what was on the disks: that counts unless the primary has been written to since. */
@@ -206,7 +231,8 @@ public enum Coverage {
 
     /**
      * Whether the primary has taken few writes since its start, or fewer than the replica had taken since the data that it started with. A
-     * server that did not start from a dump counts only while a replica is connected: it may have served for long before.
+     * server that did not start from a dump counts only while a replica is connected: it may have served for long before. Redis 8 counts what it
+     * has read from its append-only file too.
      */
     private static boolean hasTakenLess(NodeSight primary, NodeSight replica) {
         long start = primary.data().map(DataReport::startOffset).orElse(0L);
@@ -214,6 +240,6 @@ public enum Coverage {
         boolean fenced = primary.view().filter(NodeView::fenced).isPresent();
         long taken = primary.offset() - start;
         boolean few = taken <= FEW_BYTES && (start > 0 || fenced || uptime <= FRESH_SECONDS);
-        return few || (start > 0 && taken < replica.offset() - start);
+        return few || isUntouched(primary) || (start > 0 && taken < replica.offset() - start);
     }
 }

@@ -36,7 +36,8 @@ final class Sentence {
     }
 
     static String restartedEmpty(ShardView view) {
-        return "Primary " + view.primary().name() + " came back without data that a replica still holds.";
+        return "Primary " + view.primary().name()
+                + " came back without data that a replica still holds, or cannot show that it has all.";
     }
 
     /** With the two ways out. */

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
@@ -13,8 +14,12 @@ public final class DataMemory {
     private static final long ROUND_NANOS = 1_000_000_000;
     private static final long LEAST_NANOS = 50_000_000;
     private static final long SOON_NANOS = 200_000_000;
-    /** Half a second with the heartbeat that follows. An append-only file that lacks only what came after the last note passes for whole. */
+    /** Half a second with the heartbeat that follows. Two files of the same note pass for alike. */
     private static final long WRITTEN_NANOS = 450_000_000;
+    /** A process that is older when its agent first sees it may have served before it lost touch with the cluster. */
+    private static final long YOUNG_SECONDS = 60;
+
+    private final LastWrite lastWrite = new LastWrite();
 
     private Optional<DataReport> newest = Optional.empty();
     /** Of the process before the present one. */
@@ -27,6 +32,8 @@ public final class DataMemory {
     private boolean beganEarlier;
     /** The present process took the place of a primary, and does not say where its data comes from. */
     private boolean beganAnywhere;
+    /** The present process has refused writes whenever it was seen, at first because it had just started. */
+    private boolean untouched;
     /** The newest election after which a leader let the node's data count. */
     private long election;
     /** The newest election of another node after which a leader had the node go on. */
@@ -34,6 +41,10 @@ public final class DataMemory {
 
     /** The node has answered. */
     public void seen(NodeView view) {
+        boolean known =
+                seen.filter(before -> before.runId().equals(view.runId())).isPresent();
+        untouched = view.isUnproven() && (known ? untouched && view.refusesWrites() : !view.clusterOk());
+        lastWrite.reached(view.replicationId(), view.offset());
         if (seen.filter(before -> !before.runId().equals(view.runId())).isPresent()) {
             beganEarlier = lacksWritesOf(view, seen.get());
             beganAnywhere = seen.get().role() == NodeRole.PRIMARY
@@ -79,16 +90,50 @@ public final class DataMemory {
                                 || before.offset() >= view.resumed().offset());
     }
 
-    /** The node was asked. Returns whether another process answered than before. */
-    public boolean told(DataReport report) {
-        boolean another =
-                newest.filter(before -> !before.runId().equals(report.runId())).isPresent();
-        if (another) {
+    /**
+     * The node was asked about its data.
+     *
+     * @param offset its replication offset in that moment
+     * @return the report, with what the node cannot tell by itself
+     */
+    public DataReport told(DataReport report, long offset) {
+        untouched &= newest.isPresent() || report.uptimeSeconds() <= YOUNG_SECONDS;
+        lastWrite.reached(report.replicationId(), offset);
+        if (newest.filter(before -> !before.runId().equals(report.runId())).isPresent()) {
             former = newest.flatMap(DataReport::lineage).orElse(Lineage.NONE);
         }
-        newest = Optional.of(report);
+        newest = Optional.of(report.with(mayHoldMoreThan(report.lineage()), untouched));
         toldOffset = seen.map(NodeView::offset).orElse(0L);
-        return another;
+        return newest.get();
+    }
+
+    private boolean mayHoldMoreThan(Optional<Lineage> noted) {
+        return seen.filter(NodeView::synced).isPresent()
+                && noted.filter(lineage -> !lastWrite.isNoteOf(lineage)).isPresent();
+    }
+
+    /** What a primary says to its replicas' agents while it has served nothing of a file that does not say where it ends. */
+    public Optional<EndorseRequest.Restart> restart() {
+        return seen.filter(view -> untouched && view.resumed().replicationId().isEmpty())
+                .flatMap(view -> newest.filter(report -> report.isAbout(view)))
+                .flatMap(report -> report.lineage()
+                        .map(lineage -> new EndorseRequest.Restart(report.replicationId(), lineage.text())));
+    }
+
+    /** Whether a replica may hold writes that the file of its restarted primary lacks. A link that looks up has yet to be found broken. */
+    public boolean mayHoldMoreThan(EndorseRequest.Restart primary) {
+        Optional<NodeView> replica = seen.filter(view ->
+                view.synced() && view.keys() > 0 && !view.replicationId().equals(primary.history()));
+        if (replica.isEmpty()) {
+            return false;
+        }
+        if (replica.get().linkUp()
+                || newest.filter(report -> !report.isOutdated(replica.get())).isEmpty()) {
+            return true;
+        }
+        Lineage file = Lineage.parse(primary.lineage());
+        Optional<Lineage> own = newest.get().lineage();
+        return own.isPresent() && (!file.covers(own.get()) || (own.get().covers(file) && mayHoldMoreThan(own)));
     }
 
     /**

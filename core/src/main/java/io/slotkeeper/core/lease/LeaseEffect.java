@@ -15,8 +15,16 @@ public sealed interface LeaseEffect {
             implements LeaseEffect {
         /** The question to one of them. */
         public EndorseRequest request(Endorser endorser, boolean fenced, DataMemory data) {
-            Optional<Long> election = fenced ? Optional.of(data.newestElection()) : Optional.empty();
-            return new EndorseRequest(round, endorser.node(), primary, runId, timing, election);
+            return fenced
+                    ? new EndorseRequest(
+                            round,
+                            endorser.node(),
+                            primary,
+                            runId,
+                            timing,
+                            Optional.of(data.newestElection()),
+                            data.restart())
+                    : new EndorseRequest(round, endorser.node(), primary, runId, timing);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * <pre>
  * asked to endorse   promises, unless its node follows another primary or none, holds data of a later election than
- *                    the asking one's, or it was ordered to promote lately
+ *                    the asking one's, may hold writes that the file of a restarted one lacks, or it was ordered to promote lately
  * asked to promote   objects while a promise to another process than the order's harmless one lasts, and in the beginning,
  *                    when it may have forgotten a promise; from the order on it endorses nobody for as long
  * </pre>
@@ -42,13 +42,10 @@ public final class Promises {
      * Answers a question.
      *
      * @param view what the node last said
-     * @param election {@link DataMemory#notedElection()}
+     * @param data what is known of its data
      */
-    public EndorseReply answer(EndorseRequest request, Optional<NodeView> view, long election, long now) {
-        boolean replaced =
-                request.election().filter(theirs -> theirs < election).isPresent()
-                        && view.filter(NodeView::linkUp).isEmpty();
-        String obstacle = replaced ? "the node holds data of a later primary" : obstacle(request, view, now);
+    public EndorseReply answer(EndorseRequest request, Optional<NodeView> view, DataMemory data, long now) {
+        String obstacle = obstacle(request, view, data, now);
         if (obstacle.isEmpty()) {
             untilByRun.values().removeIf(until -> now - until >= 0);
             untilByRun.put(request.runId(), now + request.timing().harmlessAfterNanos());
@@ -56,7 +53,14 @@ public final class Promises {
         return new EndorseReply(request.round(), request.node(), obstacle.isEmpty(), obstacle);
     }
 
-    private String obstacle(EndorseRequest request, Optional<NodeView> view, long now) {
+    private String obstacle(EndorseRequest request, Optional<NodeView> view, DataMemory data, long now) {
+        if (request.election().filter(theirs -> theirs < data.notedElection()).isPresent()
+                && view.filter(NodeView::linkUp).isEmpty()) {
+            return "the node holds data of a later primary";
+        }
+        if (request.restart().filter(data::mayHoldMoreThan).isPresent()) {
+            return "the node may hold writes that the primary has lost by its restart";
+        }
         if (refuses && now - refusesUntilNanos < 0) {
             return "the leader has ordered a promotion";
         }

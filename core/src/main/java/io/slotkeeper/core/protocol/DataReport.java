@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param linkDownSeconds replica: for how long the link to its primary is down, 0 if it was never up; -1 while it is up
  * @param startOffset replication offset with which the process began, as far as it says so
  * @param linkTrouble replica: why its link to the primary is down, in a few words; empty when it is up or nobody knows
+ * @param beyondNote replica: it may have received writes after the one that noted its lineage
+ * @param untouched primary: it has refused all writes since it started
  */
 public record DataReport(
         String agent,
@@ -28,7 +30,9 @@ public record DataReport(
         long uptimeSeconds,
         long linkDownSeconds,
         long startOffset,
-        String linkTrouble) {
+        String linkTrouble,
+        boolean beyondNote,
+        boolean untouched) {
     private static final int FORMAT = 1;
 
     public DataReport {
@@ -37,6 +41,44 @@ public record DataReport(
         Objects.requireNonNull(replicationId);
         Objects.requireNonNull(lineage);
         Objects.requireNonNull(linkTrouble);
+    }
+
+    /** What the node says by itself. */
+    public DataReport(
+            String agent,
+            String runId,
+            String replicationId,
+            Optional<Lineage> lineage,
+            long uptimeSeconds,
+            long linkDownSeconds,
+            long startOffset,
+            String linkTrouble) {
+        this(
+                agent,
+                runId,
+                replicationId,
+                lineage,
+                uptimeSeconds,
+                linkDownSeconds,
+                startOffset,
+                linkTrouble,
+                false,
+                false);
+    }
+
+    /** The same, with what its agent has seen. */
+    public DataReport with(boolean isBeyondNote, boolean isUntouched) {
+        return new DataReport(
+                agent,
+                runId,
+                replicationId,
+                lineage,
+                uptimeSeconds,
+                linkDownSeconds,
+                startOffset,
+                linkTrouble,
+                isBeyondNote,
+                isUntouched);
     }
 
     /** The same of data that has outlived an election, see {@link Lineage#outlived}. */
@@ -49,7 +91,9 @@ public record DataReport(
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
-                linkTrouble);
+                linkTrouble,
+                beyondNote,
+                untouched);
     }
 
     /** Whether it is about the data that a node has just reported on. */
@@ -73,6 +117,12 @@ public record DataReport(
         fields.put("linkDown", Long.toString(linkDownSeconds));
         fields.put("start", Long.toString(startOffset));
         fields.put("linkTrouble", linkTrouble);
+        if (beyondNote) {
+            fields.put("beyondNote", "");
+        }
+        if (untouched) {
+            fields.put("untouched", "");
+        }
         BinaryOutput out = new BinaryOutput();
         out.putByte(FORMAT);
         return out.putTexts(fields).toByteArray();
@@ -97,7 +147,9 @@ public record DataReport(
                 number(fields, "uptime", 0),
                 number(fields, "linkDown", -1),
                 number(fields, "start", 0),
-                fields.getOrDefault("linkTrouble", ""));
+                fields.getOrDefault("linkTrouble", ""),
+                fields.containsKey("beyondNote"),
+                fields.containsKey("untouched"));
     }
 
     private static long number(Map<String, String> fields, String name, long otherwise) {

@@ -92,6 +92,11 @@ public record NodeView(
         return role == NodeRole.PRIMARY && syncHeld && config.syncDelaySeconds() == NodeConfig.DELAY_OF_ELECTED;
     }
 
+    /** Of a primary: it is fenced, has just started, or has lost touch with most of the others. */
+    public boolean refusesWrites() {
+        return fenced || !clusterOk;
+    }
+
     /** Reports do not tell Valkey from the one release of Redis whose version it names. */
     public boolean mayBeValkey() {
         return serverVersion.equals(VERSION_OF_VALKEY);

@@ -64,6 +64,36 @@ class CoverageTest {
                         told(replica(REPLICA), OLD, 5),
                         LESS),
                 row("the whole file", told(primary("other", 0), NEW, 4), told(replica(REPLICA), NEW, 5), ALL),
+                row(
+                        "a file that may lack what came after its last note",
+                        untouched(told(fenced(0), NEW, 4)),
+                        beyondNote(told(replica(REPLICA), NEW, 5)),
+                        LESS),
+                row(
+                        "such a file with more keys: the replica has lagged, or has got deletions",
+                        untouched(told(fenced(0), NEW, 4)),
+                        beyondNote(told(replica(with(REPLICA, "history", 49, 1000)), NEW, 5)),
+                        UNKNOWN),
+                row(
+                        "such a file, and writes since",
+                        told(primary("other", 40), NEW, 4),
+                        beyondNote(told(replica(REPLICA), NEW, 5)),
+                        UNKNOWN),
+                row(
+                        "such a file, and the primary has just begun to serve",
+                        untouched(told(primary("other", 0), NEW, 4)),
+                        beyondNote(told(replica(REPLICA), NEW, 5)),
+                        UNKNOWN),
+                row(
+                        "a file with a later note than a replica that lagged",
+                        untouched(told(fenced(0), NEW, 4)),
+                        beyondNote(told(replica(REPLICA), OLD, 5)),
+                        ALL),
+                row(
+                        "a large old file, whose bytes Redis 8 counts as written",
+                        untouched(told(fenced(MANY_BYTES), OLD, 4)),
+                        told(replica(REPLICA), NEW, 5),
+                        LESS),
                 row("an old file", told(primary("other", 0), OLD, 4), told(replica(REPLICA), NEW, 5), LESS),
                 row(
                         "an old file and some writes",
@@ -155,6 +185,18 @@ class CoverageTest {
 
     private static NodeSight primary(String history, long offset) {
         return sight(1, ProcessState.UP, with(view(1), history, 50, offset));
+    }
+
+    private static NodeSight fenced(long offset) {
+        return sight(1, ProcessState.UP, Views.fenced(with(view(1), "other", 50, offset)));
+    }
+
+    private static NodeSight untouched(NodeSight primary) {
+        return Views.withData(primary, primary.data().orElseThrow().with(false, true));
+    }
+
+    private static NodeSight beyondNote(NodeSight replica) {
+        return Views.withData(replica, replica.data().orElseThrow().with(true, false));
     }
 
     private static NodeSight elected(long keys) {

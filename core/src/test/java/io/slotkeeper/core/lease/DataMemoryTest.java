@@ -43,7 +43,7 @@ class DataMemoryTest {
     void withoutALineageOnlyTheDumpCanVouchForARestart(String what, String dump, long firstMissing, boolean older) {
         DataMemory memory = new DataMemory();
         memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN));
-        memory.told(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""));
+        memory.told(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""), 900);
         assertThat(memory.isOlder("run-1")).isFalse();
 
         memory.seen(view("run-2", "cccccccccccc", new Resumed(dump, firstMissing)));
@@ -78,14 +78,14 @@ class DataMemoryTest {
         DataMemory memory = new DataMemory();
         NodeView view = view("run-1", HISTORY, Resumed.UNKNOWN);
         memory.seen(view);
-        memory.told(report(memory.next(HISTORY, 5)));
+        memory.told(report(memory.next(HISTORY, 5)), 900);
         assertThat(memory.isUnmarked()).isFalse();
 
         memory.ordered(new Order.ResumeWrites(false), 7);
 
         assertThat(memory.isUnmarked()).isTrue();
         assertThat(memory.isDue(view, 300_000_000)).isTrue();
-        memory.told(report(memory.next(HISTORY, 5)));
+        memory.told(report(memory.next(HISTORY, 5)), 900);
         assertThat(memory.isUnmarked()).isFalse();
         assertThat(memory.isDue(view, 300_000_000)).isFalse();
         assertThat(memory.next(HISTORY, 5).outlived()).isEqualTo(7);
@@ -102,7 +102,7 @@ class DataMemoryTest {
     void writesAreNotedWithinHalfASecond(String what, NodeRole role, long offset, long millis, boolean due) {
         DataMemory memory = new DataMemory();
         memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN, role, 900));
-        memory.told(report(memory.next(HISTORY, 900)));
+        memory.told(report(memory.next(HISTORY, 900)), 900);
 
         NodeView later = view("run-1", HISTORY, Resumed.UNKNOWN, role, offset);
         memory.seen(later);

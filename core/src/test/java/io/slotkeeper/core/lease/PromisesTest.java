@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.EndorseReply;
 import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class PromisesTest {
     private static final LeaseTiming TIMING = LeaseTiming.defaults();
 
+    private final DataMemory data = new DataMemory();
     private final Promises promises = new Promises(0);
 
     @Test
@@ -86,8 +89,11 @@ class PromisesTest {
     }
 
     private EndorseReply answerFenced(long theirs, NodeView view, long own) {
-        EndorseRequest request = new EndorseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs));
-        return promises.answer(EndorseRequest.decode(request.encode()), Optional.of(view), own, 0);
+        EndorseRequest request =
+                new EndorseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
+        Optional<Lineage> lineage = Optional.of(Lineage.parse("aaaaaaaaaaaa:900:" + own));
+        data.told(new DataReport("a2", view.runId(), view.replicationId(), lineage, 60, 1, 0, ""), view.offset());
+        return promises.answer(EndorseRequest.decode(request.encode()), Optional.of(view), data, 0);
     }
 
     private EndorseReply endorse(String run, long millis) {
@@ -96,7 +102,7 @@ class PromisesTest {
 
     private EndorseReply answer(String run, Optional<NodeView> view, long millis) {
         return promises.answer(
-                new EndorseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, 0, millis * 1_000_000);
+                new EndorseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, data, millis * 1_000_000);
     }
 
     private Optional<String> objection(String harmlessRun, long millis) {

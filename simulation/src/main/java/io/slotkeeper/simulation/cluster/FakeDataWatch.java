@@ -1,19 +1,18 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.lease.DataMemory;
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The part of an agent that asks its node for the lineage of its data, tells the coordinators, and notes it in the data of a primary. */
 final class FakeDataWatch {
     private static final long SECOND_NANOS = 1_000_000_000;
-    private static final long NOTE_BYTES = 300;
 
     private final FakeCluster cluster;
     private final FakeAgent agent;
@@ -51,9 +50,9 @@ final class FakeDataWatch {
                 && (node.data != noted || memory.isUnmarked())
                 && DataMemory.mayNote(view)
                 && cluster.redis().acceptsWrites(node)) {
-            node.lineage = memory.next(digits(view.replicationId()), view.offset());
+            node.lineage = memory.next(view.replicationId(), view.offset());
             noted = node.data;
-            cluster.redis().note(node, NOTE_BYTES);
+            cluster.redis().note(node, LineageNote.bytes(node.lineage));
             tell(view, Optional.of(node.lineage));
         }
     }
@@ -70,13 +69,10 @@ final class FakeDataWatch {
                 down < 0 ? -1 : down / SECOND_NANOS,
                 Math.max(0, view.resumed().offset() - 1),
                 agent.node().link.lockedOut && down >= 0 ? "the primary refuses its password" : "");
-        boolean another = memory.told(report);
-        cluster.bus().tell(agent, report);
+        boolean another = memory.newest()
+                .filter(before -> !before.runId().equals(view.runId()))
+                .isPresent();
+        cluster.bus().tell(agent, memory.told(report, view.offset()));
         return another;
-    }
-
-    /** A history's name as a server draws it. */
-    private static String digits(String history) {
-        return String.format(Locale.ROOT, "%012x", history.hashCode() & 0xffff_ffffL);
     }
 }

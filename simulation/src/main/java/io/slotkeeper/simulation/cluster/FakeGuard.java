@@ -203,8 +203,7 @@ final class FakeGuard {
 
     /** Another agent asks. */
     void answer(EndorseRequest request, FakeGuard asker) {
-        EndorseReply reply =
-                promises.answer(request, agent.lastView(), agent.dataMemory().notedElection(), agent.clockNanos());
+        EndorseReply reply = promises.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
         cluster.trace(() -> agent.name() + " asked by " + asker.agent.name() + " to endorse " + request.runId() + ": "
                 + reply.promised());
         if (reply.promised()) {

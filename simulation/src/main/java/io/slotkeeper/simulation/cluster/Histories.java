@@ -315,9 +315,11 @@ public final class Histories implements FakeRedisCluster.Listener {
         return cluster.map().shard(shard).filter(s -> s.slots().isEmpty()).isPresent();
     }
 
-    /** Written between the same two notes: that is not told apart (docs/design/data.md). */
-    private static boolean isAsNew(FakeNode one, FakeNode other) {
-        return one.lineage.last().isPresent() && one.lineage.last().equals(other.lineage.last());
+    /** Both have restarted, from files that were written between the same two notes: those are not told apart (docs/design/data.md). */
+    private static boolean isAsNew(FakeNode primary, FakeNode replica) {
+        return !replica.link.synced
+                && primary.lineage.last().isPresent()
+                && primary.lineage.last().equals(replica.lineage.last());
     }
 
     /** A primary that has restarted loses to the one before it if it died before it had noted its election, or holds far less (docs/design/data.md). */

@@ -147,7 +147,11 @@ public final class FakeRedisCluster {
                 && !node.diskFull
                 && (node.required == 0 || inTime(node) >= node.required)
                 && !node.isPaused(time.nanos())
-                && time.nanos() - node.startedNanos >= NO_WRITES_AFTER_START_NANOS;
+                && !isYoung(node);
+    }
+
+    private boolean isYoung(FakeNode node) {
+        return time.nanos() - node.startedNanos < NO_WRITES_AFTER_START_NANOS;
     }
 
     /** Replicas that the primary has heard lately, as it counts them; one whose process is gone is missed at once. */
@@ -306,6 +310,6 @@ public final class FakeRedisCluster {
 
     public NodeView view(FakeNode node) {
         replication.replicate();
-        return views.of(node, inTime(node));
+        return views.of(node, inTime(node), isYoung(node));
     }
 }

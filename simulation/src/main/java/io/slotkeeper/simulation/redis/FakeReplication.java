@@ -96,7 +96,7 @@ final class FakeReplication {
         histories++;
         node.formerReplicationId = former;
         node.formerEnd = node.offset;
-        node.replicationId = "history-" + node.port + "-" + histories;
+        node.replicationId = node.history(Long.toString(histories));
     }
 
     /** A replica is a primary from now on. */

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Redundancy;
 import java.util.ArrayList;
@@ -37,8 +38,11 @@ final class NodeViews {
         linksLookUp = true;
     }
 
-    /** @param inTime replicas that it has heard lately */
-    NodeView of(FakeNode node, int inTime) {
+    /**
+     * @param inTime replicas that it has heard lately
+     * @param young it has just started, so that a primary refuses writes
+     */
+    NodeView of(FakeNode node, int inTime, boolean young) {
         return new NodeView(
                 node.id,
                 node.runId,
@@ -55,7 +59,7 @@ final class NodeViews {
                 digests.of(node, all),
                 known(node),
                 looseEnds(node),
-                digests.isOk(node, all),
+                digests.isOk(node, all) && !(young && node.role == NodeRole.PRIMARY),
                 node.fenced,
                 node.syncHeld,
                 node.configured && node.config.isAsRequired(),

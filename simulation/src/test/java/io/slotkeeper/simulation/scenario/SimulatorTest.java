@@ -91,7 +91,7 @@ class SimulatorTest {
         "DEADLINE_NOT_RECHECKED, false,  730, more than one node accepts writes",
         "UNCOMMITTED_OBEYED,     false,    0, before it is committed",
         "DISK_FORGETS,           false,    0, a committed record was replaced",
-        "SYNC_NOT_HELD,          false, 2290, a full copy",
+        "SYNC_NOT_HELD,          false, 6175, a full copy",
         "DATA_NOT_TOLD,          true,  2210, without holding write",
         "MOVED_KEYS_ASSUMED,     true,   800, the last copies of moved keys are deleted",
         "FENCE_LEAKS,            true,     0, more than one node accepts writes",

@@ -1,0 +1,42 @@
+package io.slotkeeper.core.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.Lineage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LastWriteTest {
+    private static final String HISTORY = "aaaaaaaaaaaa0123";
+    private static final Lineage NOTED = Lineage.NONE.reached(HISTORY, 900, 1);
+    private static final long END_OF_NOTE = 900 + LineageNote.bytes(NOTED);
+
+    private final LastWrite last = new LastWrite();
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "nothing since,                       0,            true",
+        "signs of life,                       0 14 28 42,   true",
+        "one of them seen with the note,      14 28,        true",
+        "an answer that was overtaken,        0 14 0 28,    true",
+        "the shortest write,                  0 17,         false",
+        "a write as long as two signs,        0 28,         false",
+        "a write and then signs of life,      0 31 45,      false",
+        "first seen when anything may be in,  42,           false",
+    })
+    void tellsSignsOfLifeFromWrites(String what, String bytesBehindTheNote, boolean isNote) {
+        for (String bytes : bytesBehindTheNote.split(" ", -1)) {
+            last.reached(HISTORY, END_OF_NOTE + Long.parseLong(bytes));
+        }
+        assertThat(last.isNoteOf(NOTED)).isEqualTo(isNote);
+    }
+
+    @Test
+    void offsetsOfAnotherHistorySayNothing() {
+        last.reached(HISTORY, END_OF_NOTE);
+        last.reached("bbbbbbbbbbbb0123", END_OF_NOTE);
+        assertThat(last.isNoteOf(NOTED)).isFalse();
+        assertThat(last.isNoteOf(Lineage.NONE)).isFalse();
+    }
+}

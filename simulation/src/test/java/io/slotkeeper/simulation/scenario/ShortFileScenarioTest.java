@@ -1,0 +1,87 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A primary comes back from an append-only file that has its last note, while nobody leads. Whether the file is whole it cannot tell. */
+class ShortFileScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(1, 1);
+    private final FakeAgent primary = cluster.primaryOf("s1");
+    private final FakeAgent replica = cluster.replicasOf("s1").get(0);
+
+    @BeforeEach
+    void noteAndLoseTheLeader() {
+        cluster.run(3000);
+        primary.node().disk.backUp(primary.node());
+        cluster.loseLeader();
+        cluster.run(3000);
+    }
+
+    @ParameterizedTest(name = "the file is whole: {0}")
+    @ValueSource(booleans = {true, false})
+    void aReplicaWithWritesAfterTheNoteTakesOver(boolean whole) {
+        long keys = writeAfterTheNote();
+        if (whole) {
+            cluster.restartUnseen(primary, false);
+        } else {
+            cluster.restoreUnseen(primary);
+        }
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 10_000))
+                .as("serves without a leader")
+                .isFalse();
+
+        cluster.changeLeader();
+        cluster.run(10_000);
+
+        assertThat(cluster.primaryOf("s1")).isSameAs(replica);
+        assertThat(cluster.acceptsWrites(replica)).isTrue();
+        assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
+    }
+
+    @Test
+    void withoutSuchWritesThePrimaryGoesOnByItself() {
+        cluster.restartUnseen(primary, false);
+        cluster.run(5000);
+        assertThat(cluster.write(primary, 3)).isTrue();
+
+        cluster.changeLeader();
+        cluster.run(10_000);
+
+        assertThat(cluster.primaryOf("s1")).isSameAs(primary);
+        assertThat(replica.node().keys()).isEqualTo(primary.node().keys());
+    }
+
+    @Test
+    void peopleAreAskedWhenItHasServedBeforeItsAgentWasBack() {
+        long keys = writeAfterTheNote();
+        primary.stop();
+        cluster.restartUnseen(primary, false);
+        cluster.run(5000);
+        assertThat(cluster.write(primary, 3)).isTrue();
+
+        primary.restart();
+        cluster.changeLeader();
+        cluster.run(10_000);
+
+        assertThat(cluster.log().state().history())
+                .extracting(HistoryEntry::code)
+                .contains("COPY_WITHHELD");
+        assertThat(primary.node().keys()).isEqualTo(keys + 3);
+        assertThat(replica.node().keys()).isEqualTo(keys);
+    }
+
+    private long writeAfterTheNote() {
+        assertThat(cluster.write(primary, 7)).isTrue();
+        cluster.run(10);
+        assertThat(replica.node().keys()).isEqualTo(primary.node().keys());
+        assertThat(replica.node().lineage).isEqualTo(primary.node().lineage);
+        return replica.node().keys();
+    }
+}
