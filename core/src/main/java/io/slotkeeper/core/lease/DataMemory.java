@@ -112,12 +112,18 @@ public final class DataMemory {
                 && noted.filter(lineage -> !lastWrite.isNoteOf(lineage)).isPresent();
     }
 
-    /** What a primary says to its replicas' agents while it has served nothing of a file that does not say where it ends. */
+    /**
+     * What a primary says to its replicas' agents while it has served nothing of a file that does not say where it ends. Its history changes when the
+     * first replica connects, its lineage does not; one that is not known yet covers nothing.
+     */
     public Optional<EndorseRequest.Restart> restart() {
         return seen.filter(view -> untouched && view.resumed().replicationId().isEmpty())
-                .flatMap(view -> newest.filter(report -> report.isAbout(view)))
-                .flatMap(report -> report.lineage()
-                        .map(lineage -> new EndorseRequest.Restart(report.replicationId(), lineage.text())));
+                .map(view -> new EndorseRequest.Restart(
+                        view.replicationId(),
+                        newest.filter(report -> report.runId().equals(view.runId()))
+                                .flatMap(DataReport::lineage)
+                                .orElse(Lineage.NONE)
+                                .text()));
     }
 
     /** Whether a replica may hold writes that the file of its restarted primary lacks. A link that looks up has yet to be found broken. */
@@ -127,8 +133,7 @@ public final class DataMemory {
         if (replica.isEmpty()) {
             return false;
         }
-        if (replica.get().linkUp()
-                || newest.filter(report -> !report.isOutdated(replica.get())).isEmpty()) {
+        if (replica.get().linkUp() || newest.isEmpty() || isOutdated(replica.get())) {
             return true;
         }
         Lineage file = Lineage.parse(primary.lineage());
@@ -145,9 +150,15 @@ public final class DataMemory {
     public boolean isDue(NodeView view, long nanos) {
         return nanos >= ROUND_NANOS
                 || newest.filter(report -> report.isAbout(view)).isEmpty()
-                || (nanos >= LEAST_NANOS && newest.get().isOutdated(view))
+                || (nanos >= LEAST_NANOS && isOutdated(view))
                 || (nanos >= SOON_NANOS && mayNote(view) && isUnmarked())
                 || (nanos >= WRITTEN_NANOS && mayNote(view) && view.offset() != toldOffset);
+    }
+
+    /** A replica's link is down, and may have brought something since it was asked: it may even have been down then, too. */
+    private boolean isOutdated(NodeView view) {
+        return newest.orElseThrow().isOutdated(view)
+                || (view.synced() && !view.linkUp() && view.offset() != toldOffset);
     }
 
     /** Whether its data does not say yet how new it is: if all nodes died now, nobody could tell. */

@@ -201,21 +201,26 @@ public final class Views {
 
     /** A primary that has just started from a dump of a history, which ended at this offset, and has written nothing since. */
     public static NodeView resumed(NodeView v, String history, long offset) {
-        return holding(with(v, "new", v.keys(), offset - 1), v.config(), new Resumed(history, offset), false);
+        return holding(with(v, "new", v.keys(), offset - 1), v.config(), new Resumed(history, offset), true, false);
     }
 
     /** A primary that was elected since it started, and holds back copies still. */
     public static NodeView elected(NodeView v) {
         NodeConfig config = new NodeConfig(true, false, false, 15_000, true, NodeConfig.DELAY_OF_ELECTED, 0, 10);
-        return holding(v, config, Resumed.UNKNOWN, false);
+        return holding(v, config, Resumed.UNKNOWN, true, false);
     }
 
     /** A primary that has started from a file which names no history, and was fenced at once. */
     public static NodeView fenced(NodeView v) {
-        return holding(v, v.config(), Resumed.UNKNOWN, true);
+        return holding(v, v.config(), Resumed.UNKNOWN, true, true);
     }
 
-    private static NodeView holding(NodeView v, NodeConfig config, Resumed resumed, boolean fenced) {
+    /** The same before its fence, while it refuses writes by itself. */
+    public static NodeView starting(NodeView v) {
+        return holding(v, v.config(), Resumed.UNKNOWN, false, false);
+    }
+
+    private static NodeView holding(NodeView v, NodeConfig config, Resumed resumed, boolean clusterOk, boolean fenced) {
         return new NodeView(
                 v.id(),
                 v.runId(),
@@ -232,7 +237,7 @@ public final class Views {
                 v.viewDigest(),
                 v.knownNodes(),
                 v.looseEnds(),
-                v.clusterOk(),
+                clusterOk,
                 fenced,
                 true,
                 v.configured(),

@@ -2,8 +2,10 @@ package io.slotkeeper.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
@@ -108,6 +110,45 @@ class DataMemoryTest {
         memory.seen(later);
 
         assertThat(memory.isDue(later, millis * 1_000_000)).isEqualTo(due);
+    }
+
+    /** It draws another history when its replica connects, and is asked about its data only afterwards. */
+    @Test
+    void aRestartedPrimarySaysSoWhateverItsHistory() {
+        DataMemory memory = new DataMemory();
+        memory.seen(Views.starting(Views.with(Views.view(1), "first", 50, 0)));
+        assertThat(memory.restart()).contains(new EndorseRequest.Restart("first", ""));
+
+        Lineage file = Lineage.NONE.reached(HISTORY, 900, 1);
+        memory.told(new DataReport("a1", Views.view(1).runId(), "first", Optional.of(file), 1, -1, 0, ""), 0);
+        memory.seen(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        assertThat(memory.restart()).contains(new EndorseRequest.Restart("second", file.text()));
+
+        memory.seen(Views.with(Views.view(1), "second", 50, 0));
+        memory.seen(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        assertThat(memory.restart()).as("once it has served").isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "the file has its note and nothing came since,  900,  0,  0, false",
+        "a write came after the note,                   900, 40, 40, true",
+        "the file has an earlier note,                  500,  0,  0, true",
+        "the file has a later note,                    2000, 40, 40, false",
+        "the link was up again since it was asked,     2000,  0, 40, true",
+    })
+    void aReplicaKnowsWhetherAFileMayLackItsWrites(String what, long fileAt, long asked, long now, boolean more) {
+        Lineage noted = Lineage.NONE.reached(HISTORY, 900, 1);
+        long end = 900 + LineageNote.bytes(noted);
+        NodeView cutOff = Views.following(2, 1, false, true);
+        DataMemory memory = new DataMemory();
+        memory.seen(Views.with(cutOff, HISTORY, 50, end + asked));
+        memory.told(new DataReport("a2", cutOff.runId(), HISTORY, Optional.of(noted), 60, 1, 0, ""), end + asked);
+        memory.seen(Views.with(cutOff, HISTORY, 50, end + now));
+
+        String file = Lineage.NONE.reached(HISTORY, fileAt, 1).text();
+        assertThat(memory.mayHoldMoreThan(new EndorseRequest.Restart("other", file)))
+                .isEqualTo(more);
     }
 
     private static DataReport report(Lineage lineage) {

@@ -156,7 +156,7 @@ public final class FakeNode {
     public FakeNode(NodeId id, int port) {
         this.id = id;
         this.port = port;
-        this.replicationId = history("1");
+        this.replicationId = FakeReplication.history(port, "1");
         this.runId = "run-" + port + "-1";
         known.add(id);
     }
@@ -267,13 +267,6 @@ public final class FakeNode {
         return formerReplicationId;
     }
 
-    /** The name of a history that it begins: digits, as a server draws them, and words for those who read a trace. */
-    String history(String suffix) {
-        String words = "history-" + port + "-" + suffix;
-        String digits = Integer.toHexString(words.hashCode());
-        return "0".repeat(12 - digits.length()) + digits + "-" + words;
-    }
-
     /** Replica: it has finished its first sync, and none is running. */
     public boolean isSynced() {
         return role == NodeRole.REPLICA && link.synced && !link.copying;
@@ -340,7 +333,7 @@ public final class FakeNode {
         data = null;
         lineage = Lineage.NONE;
         emptied++;
-        replicationId = history("emptied-" + emptied);
+        replicationId = FakeReplication.history(port, "emptied-" + emptied);
         formerReplicationId = "";
         backlogFrom = FakeReplication.NO_BACKLOG;
         link.lose();

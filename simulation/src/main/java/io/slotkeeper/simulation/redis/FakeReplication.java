@@ -96,7 +96,14 @@ final class FakeReplication {
         histories++;
         node.formerReplicationId = former;
         node.formerEnd = node.offset;
-        node.replicationId = node.history(Long.toString(histories));
+        node.replicationId = history(node.port, Long.toString(histories));
+    }
+
+    /** The name of a history that a node begins: digits, as a server draws them, and words for those who read a trace. */
+    static String history(int port, String suffix) {
+        String words = "history-" + port + "-" + suffix;
+        String digits = Integer.toHexString(words.hashCode());
+        return "0".repeat(12 - digits.length()) + digits + "-" + words;
     }
 
     /** A replica is a primary from now on. */
