@@ -7,13 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,8 +50,9 @@ class ShortFileIT implements PrintLogs.Source {
         replica = cluster.replicas("s1").get(0);
         try (RedisProbe probe = cluster.probe(primary)) {
             probe.command("SET", "k", "old");
-            Await.asserted(SystemCluster.SOON, () -> assertThat(Files.readString(file()))
-                    .endsWith("' end)\r\n"));
+            Await.asserted(
+                    SystemCluster.SOON, () -> assertThat(new AppendOnlyFile(cluster.server(primary)).endsWithNote())
+                            .isTrue());
         }
         cluster.awaitReplicated("s1");
         cluster.coordinator().kill9();
@@ -65,8 +60,7 @@ class ShortFileIT implements PrintLogs.Source {
 
     /** As after a loss of power with {@code appendfsync everysec}. */
     @Test
-    void aWriteThatOnlyTheReplicaHasKeptSurvives() throws IOException {
-        long noted = Files.size(file());
+    void aWriteThatOnlyTheReplicaHasKeptSurvives() {
         try (RedisProbe probe = cluster.probe(primary);
                 RedisProbe follower = cluster.probe(replica)) {
             // No further note comes behind the write.
@@ -80,9 +74,7 @@ class ShortFileIT implements PrintLogs.Source {
         }
         RedisServer server = cluster.server(primary);
         server.kill9();
-        try (FileChannel file = FileChannel.open(file(), StandardOpenOption.WRITE)) {
-            file.truncate(noted);
-        }
+        new AppendOnlyFile(server).cutBehindLastNote(bytes -> 0);
         server.restart().awaitAnswering(SystemCluster.SOON);
 
         try (RedisProbe probe = cluster.probe(primary)) {
@@ -114,15 +106,6 @@ class ShortFileIT implements PrintLogs.Source {
     private void assertValue(String agent, String value) {
         try (RedisProbe probe = cluster.probe(agent)) {
             assertThat(probe.command("GET", "k")).isEqualTo(value);
-        }
-    }
-
-    /** The part to which the primary appends. */
-    private Path file() throws IOException {
-        try (Stream<Path> files = Files.walk(cluster.server(primary).options().directory())) {
-            return files.filter(file -> file.getFileName().toString().matches("appendonly.*\\.incr\\.aof"))
-                    .max(Path::compareTo)
-                    .orElseThrow();
         }
     }
 }

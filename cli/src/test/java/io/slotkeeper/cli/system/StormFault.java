@@ -31,6 +31,8 @@ enum StormFault {
     SHORTAGE_OF_CONNECTIONS,
     /** The primary starts again, once or twice, before the leader does. */
     RESTART_WITHOUT_LEADER,
+    /** The same once, from an append-only file that has lost its end. */
+    RESTART_FROM_SHORT_FILE,
     /** Every process of the shard ends. */
     BLACKOUT,
     /** Those of the other end too, and the leader. */
@@ -73,6 +75,6 @@ enum StormFault {
 
     boolean isPossible() {
         return (!name().startsWith("CUT") || Boolean.getBoolean(Storm.NETWORK))
-                && (!name().startsWith("BLACKOUT") || Boolean.getBoolean(Storm.APPEND_ONLY));
+                && (!name().matches("BLACKOUT.*|.*_FILE") || Boolean.getBoolean(Storm.APPEND_ONLY));
     }
 }

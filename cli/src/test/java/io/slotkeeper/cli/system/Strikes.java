@@ -69,6 +69,7 @@ final class Strikes {
                         restart(hosts.primary());
                     }
                 });
+            case RESTART_FROM_SHORT_FILE -> restartFromShortFile(hosts.shard(), hosts.primary());
             case BLACKOUT -> blackout(hosts.all());
             case BLACKOUT_WITH_LEADER ->
                 withoutLeader(
@@ -208,6 +209,26 @@ final class Strikes {
         cluster.server(node).kill9();
         cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
         pass(2 * NODE_TIMEOUT_MILLIS);
+    }
+
+    /** Where people have to choose, they keep what the replicas have confirmed. */
+    private void restartFromShortFile(String shard, String node) {
+        withoutLeader(() -> {
+            cluster.server(node).kill9();
+            new AppendOnlyFile(cluster.server(node)).cutBehindLastNote(bytes -> random.nextInt(bytes + 1));
+            restart(node);
+        });
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            if (cluster.shard(shard).path("findings").findValuesAsText("code").contains("COPY_WITHHELD")) {
+                cluster.cli("failover", shard);
+            }
+            for (String replica : cluster.replicas(shard)) {
+                try (RedisProbe probe = cluster.probe(replica)) {
+                    assertThat(probe.role().linkUp()).as("link of " + replica).isTrue();
+                }
+            }
+        });
     }
 
     private void blackout(Stream<String> nodes) {
