@@ -93,6 +93,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 "-Dfile.encoding=UTF-8",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:AsyncDeflationInterval=10000",
+                "-XX:GuaranteedSafepointInterval=10000",
                 "-Dvertx.disableDnsResolver=true",
                 "-Dio.netty.jfr.enabled=false",
                 "-Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false",
