@@ -12,6 +12,7 @@
   <description>Lines between agents and coordinators, Hazelcast membership and the event bus of applications, configured in code.</description>
 
   <properties>
+    <unit.forks>2</unit.forks>
     <it.forks>2</it.forks>
   </properties>
 
