@@ -215,6 +215,9 @@ final class Storm implements AutoCloseable {
             data.letKeysLiveLonger(Duration.ofMinutes(1));
         }
         strikes.strike(fault, hosts, other);
+        if (fault.restartsFromFile() && fault.name().startsWith("RESTART")) {
+            strikes.settleWhoseDataCounts(hosts.shard());
+        }
     }
 
     /** Waits until nobody has to forget a node any more that {@link StormFault#CRASH_BESIDE_FORGOTTEN} has named. */

@@ -69,7 +69,7 @@ final class Strikes {
                         restart(hosts.primary());
                     }
                 });
-            case RESTART_FROM_SHORT_FILE -> restartFromShortFile(hosts.shard(), hosts.primary());
+            case RESTART_FROM_SHORT_FILE -> withoutLeader(() -> restartFromShortFile(hosts.primary()));
             case BLACKOUT -> blackout(hosts.all());
             case BLACKOUT_WITH_LEADER ->
                 withoutLeader(
@@ -211,13 +211,14 @@ final class Strikes {
         pass(2 * NODE_TIMEOUT_MILLIS);
     }
 
-    /** Where people have to choose, they keep what the replicas have confirmed. */
-    private void restartFromShortFile(String shard, String node) {
-        withoutLeader(() -> {
-            cluster.server(node).kill9();
-            new AppendOnlyFile(cluster.server(node)).cutBehindLastNote(bytes -> random.nextInt(bytes + 1));
-            restart(node);
-        });
+    private void restartFromShortFile(String node) {
+        cluster.server(node).kill9();
+        new AppendOnlyFile(cluster.server(node)).cutBehindLastNote(bytes -> random.nextInt(bytes + 1));
+        restart(node);
+    }
+
+    /** Waits until replicas are linked again. Where people have to choose, they keep what those have confirmed. */
+    void settleWhoseDataCounts(String shard) {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             if (cluster.shard(shard).path("findings").findValuesAsText("code").contains("COPY_WITHHELD")) {

@@ -45,7 +45,8 @@ final class Sentence {
         String shard = view.shard().id();
         String replicas = names(view, replica -> Evidence.isUndecided(view.primary(), replica));
         return "Primary " + view.primary().name() + " may lack writes that " + replicas
-                + " holds; it has taken others since, so neither copies the other. To keep what " + replicas
+                + " holds, and may hold others that are not there, so neither copies the other. To keep what "
+                + replicas
                 + " holds: `slotkeeper failover "
                 + shard + "`; to keep what the primary holds: `slotkeeper failover " + shard + " --to "
                 + view.primary().node().agent() + "`.";

@@ -32,9 +32,6 @@ public record ReplicaRanking(
     /** The least that Redis takes for {@code repl-backlog-size}. */
     private static final long SHORTEST_BACKLOG_BYTES = 16_384;
 
-    /** A {@code PING} in the replication stream, at most one a second. */
-    private static final long SIGN_OF_LIFE_BYTES = 14;
-
     /** Replicas that can be promoted, best first. */
     public List<NodeSight> eligible() {
         Comparator<NodeSight> best = Comparator.comparing((NodeSight replica) -> lastResort && holdsKeys(replica))
@@ -88,7 +85,7 @@ public record ReplicaRanking(
     private boolean lacksWrites(NodeSight replica) {
         long signsOfLife = replica.cutOffMillis() / 1000 + 2;
         long lag = view.lagBytes(replica);
-        return lag < 0 || lag > signsOfLife * SIGN_OF_LIFE_BYTES;
+        return lag < 0 || lag > signsOfLife * NodeView.SIGN_OF_LIFE_BYTES;
     }
 
     /** Why a replica cannot be promoted; empty when it can. */

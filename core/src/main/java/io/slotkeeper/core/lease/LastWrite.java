@@ -1,15 +1,13 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.NodeView;
 
 /**
  * Where in its replication history a node had its last write, at the latest. The offset of an idle shard grows too, by the primary's signs of
  * life; but one of these is shorter than any write, and they come seconds apart.
  */
 final class LastWrite {
-    /** A {@code PING} in the replication stream. */
-    private static final long SIGN_OF_LIFE_BYTES = 14;
-
     private String history = "";
     private long reached;
     private long written;
@@ -20,7 +18,7 @@ final class LastWrite {
         if (sameHistory && offset <= reached) {
             return;
         }
-        if (!sameHistory || offset - reached != SIGN_OF_LIFE_BYTES) {
+        if (!sameHistory || offset - reached != NodeView.SIGN_OF_LIFE_BYTES) {
             written = offset;
         }
         history = replicationId;
@@ -32,7 +30,7 @@ final class LastWrite {
         return lineage.last()
                 .filter(note -> history.startsWith(note.history()))
                 .map(note -> written - note.offset() - LineageNote.bytes(lineage))
-                .filter(more -> more == 0 || more == SIGN_OF_LIFE_BYTES)
+                .filter(more -> more == 0 || more == NodeView.SIGN_OF_LIFE_BYTES)
                 .isPresent();
     }
 }

@@ -59,6 +59,9 @@ public record NodeView(
     /** What every release of Valkey tells as its version of Redis. */
     public static final String VERSION_OF_VALKEY = "7.2.4";
 
+    /** How far a {@code PING} in the replication stream moves the offset; there is at most one a second. */
+    public static final long SIGN_OF_LIFE_BYTES = 14;
+
     public NodeView {
         Objects.requireNonNull(id);
         Objects.requireNonNull(runId);
