@@ -179,7 +179,10 @@ public final class SlotCopy {
         return sideChanges
                 .map(SideChanges::settled)
                 .orElse(Future.succeededFuture())
-                .compose(heard -> work(now));
+                // A copy that ends meanwhile closes that connection too: its reason counts.
+                .compose(
+                        heard -> work(now),
+                        broken -> problem.isEmpty() ? Future.failedFuture(broken) : Future.failedFuture(problem));
     }
 
     private Future<Boolean> work(SlotOrder.CopySlots now) {
