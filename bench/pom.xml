@@ -13,7 +13,8 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <it.forks>2</it.forks>
+    <!-- Clusters of benchmarks have no precedence: beside the start of another one a primary may be fenced, which counts as an error. -->
+    <it.forks>1</it.forks>
     <rehearsal.skip>false</rehearsal.skip>
   </properties>
 
