@@ -177,6 +177,8 @@ public final class SlotCopy {
         untilOffset = offset;
         confirmed = false;
         return sideChanges
+                // The connection of a copy that has ended answers nothing.
+                .filter(hearing -> problem.isEmpty())
                 .map(SideChanges::settled)
                 .orElse(Future.succeededFuture())
                 // A copy that ends meanwhile closes that connection too: its reason counts.
