@@ -536,8 +536,6 @@
                   <ignoredUnusedDeclaredDependency>ch.qos.logback:logback-classic</ignoredUnusedDeclaredDependency>
                 </ignoredUnusedDeclaredDependencies>
                 <ignoredNonTestScopedDependencies>
-                  <!-- Comes with the agent, which needs it at run time; the tests of the command line name it, too. -->
-                  <ignoredNonTestScopedDependency>io.vertx:vertx-redis-client</ignoredNonTestScopedDependency>
                   <!-- Comes with the bus; a test of the coordinator looks at its members. -->
                   <ignoredNonTestScopedDependency>com.hazelcast:hazelcast</ignoredNonTestScopedDependency>
                   <!-- Comes with the Kubernetes client, which elects the operator's leader with it; tests look at the lease. -->

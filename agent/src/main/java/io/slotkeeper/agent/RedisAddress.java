@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 
 /**
@@ -49,12 +50,9 @@ public record RedisAddress(String host, int port, String path) {
         return !path.isEmpty();
     }
 
-    /** The address as the Vert.x Redis client takes it; a unix socket is never encrypted. */
-    public String connectionString(boolean encrypted) {
-        if (isUnix()) {
-            return "unix://" + path;
-        }
-        return (encrypted ? "rediss://" : "redis://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    /** The address as Vert.x takes it. */
+    public SocketAddress toSocketAddress() {
+        return isUnix() ? SocketAddress.domainSocketAddress(path) : SocketAddress.inetSocketAddress(port, host);
     }
 
     @Override

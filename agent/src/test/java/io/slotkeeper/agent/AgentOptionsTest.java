@@ -46,8 +46,8 @@ class AgentOptionsTest {
     void readsIpv6() {
         RedisAddress address = RedisAddress.parse("[::1]:7000");
         assertThat(address.host()).isEqualTo("::1");
-        assertThat(address.connectionString(false)).isEqualTo("redis://[::1]:7000");
-        assertThat(address.connectionString(true)).isEqualTo("rediss://[::1]:7000");
+        assertThat(address.toSocketAddress().hostAddress()).isEqualTo("0:0:0:0:0:0:0:1");
+        assertThat(address.port()).isEqualTo(7000);
     }
 
     @ParameterizedTest

@@ -88,6 +88,21 @@ class NodeProblemIT {
         }
     }
 
+    /** The first PING comes before the login. */
+    @Test
+    void aDefaultUserWithoutRightsIsNoObstacle() {
+        try (AgentHarness harness = new AgentHarness(
+                        RedisBinary.find(),
+                        1,
+                        options -> options.withLine("user agent on >" + PASSWORD + " ~* &* +@all"));
+                RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
+            probe.command("ACL", "SETUSER", "default", "-@all");
+            harness.startAgent(
+                    harness.options(0).withCredentials(new Credentials(Optional.of("agent"), Secret.of(PASSWORD))));
+            harness.await(0, report -> report.problem() == NodeProblem.NONE && report.process() == ProcessState.UP);
+        }
+    }
+
     /** A loading server answers a client's first PING with an error. */
     @Test
     void serverThatLoadsItsDataIsLoading() {

@@ -108,7 +108,7 @@ class ValkeyTakeoverIT {
         assertThat(harness.view(0).keys()).isEqualTo(1);
     }
 
-    /** Three commands for each, in one transaction: far more than the client library leaves unanswered. */
+    /** Three commands for each, in one transaction: far more than one write takes. */
     @Test
     void theTargetOfAllSlotsTakesOver() {
         List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, SlotSet.all(), harness.id(0)));

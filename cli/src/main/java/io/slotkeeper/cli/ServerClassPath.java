@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 public enum ServerClassPath {
     AGENT("ratis"),
-    COORDINATOR("vertx-redis-client|jna");
+    COORDINATOR("jna");
 
     private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
-            + "|lettuce|reactor|jedis|embedded-redis|slotkeeper-(k8s|simulation|client)";
+            + "|lettuce|reactor|jedis|vertx-redis-client|embedded-redis|slotkeeper-(k8s|simulation|client)";
 
     private final Pattern ofOtherParts;
 

@@ -25,8 +25,7 @@ class ServerClassPathTest {
 
         ServerClassPath.main(new String[] {program.toString()});
 
-        assertThat(names(ServerClassPath.AGENT, program))
-                .isEqualTo("slotkeeper-cli-1.jar hazelcast-5.jar vertx-redis-client-5.jar");
+        assertThat(names(ServerClassPath.AGENT, program)).isEqualTo("slotkeeper-cli-1.jar hazelcast-5.jar");
         assertThat(names(ServerClassPath.COORDINATOR, program))
                 .isEqualTo("slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar");
     }

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.lease.LeaseEvent;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
 

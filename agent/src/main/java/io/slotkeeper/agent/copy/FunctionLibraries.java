@@ -50,8 +50,7 @@ public final class FunctionLibraries {
     private static void load(NodeReply library, RespWriter out) {
         for (int i = 0; i + 1 < library.size(); i += 2) {
             if (library.element(i).text().equals(CODE)) {
-                byte[] code =
-                        library.element(i + 1).value().orElseThrow().toBuffer().getBytes();
+                byte[] code = library.element(i + 1).bytes();
                 out.command(RespWriter.bytes("FUNCTION"), RespWriter.bytes("LOAD"), code);
             }
         }

@@ -4,12 +4,11 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,9 +40,6 @@ final class ImportSession {
     /** A replica that takes in less than this is too slow to be waited for. */
     private static final long BYTES_PER_MILLI = 10_000;
 
-    private static final Command ASKING = Command.create("ASKING");
-    private static final Command DUMP = Command.create("DUMP");
-    private static final Command DEL = Command.create("DEL");
     private static final String OK = "+OK";
 
     /** By one replica or more; a node that is demoted answers with an error. */
@@ -236,22 +232,22 @@ final class ImportSession {
     /** The node holds another copy of the key. */
     private Future<String> judge(RestoreCommand command, String busy) {
         Optional<KnownCopies.Copy> known = copies.known(command.key());
-        return commands.run(List.of(Request.cmd(ASKING), Request.cmd(DUMP).arg(command.key())))
+        return commands.run(List.of(Request.of("ASKING"), Request.of("DUMP").arg(command.key())))
                 .compose(replies -> {
                     if (abandoned || !current.test(command.key())) {
                         return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
                     }
                     NodeReply dump = replies.get(1);
-                    if (dump.value().isEmpty()) {
+                    if (dump.isAbsent()) {
                         return Future.succeededFuture(
                                 dump.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
                     }
-                    Fingerprint here = Fingerprint.of(dump.value().get().toBuffer());
+                    Fingerprint here = Fingerprint.of(Buffer.buffer(dump.bytes()));
                     if (here.sameValue(command.print())
                             || known.filter(copy -> !copy.acknowledged() || here.sameValue(copy.print()))
                                     .isPresent()) {
                         return commands.run(List.of(
-                                        Request.cmd(ASKING), Request.cmd(DEL).arg(command.key())))
+                                        Request.of("ASKING"), Request.of("DEL").arg(command.key())))
                                 .map("-TRYAGAIN a copy that an interrupted move had left was removed");
                     }
                     boolean leftover = known.map(KnownCopies.Copy::print)

@@ -82,9 +82,9 @@ public final class ConditionReporter {
                 users.map(Map::size).orElse(0) + libraries.map(Map::size).orElse(0) > LARGE;
         if (!large || System.nanoTime() - readNanos > LARGE_NANOS) {
             readNanos = System.nanoTime();
-            node.ask(ConditionQuestions.BELONGINGS).onSuccess(this::belongings);
+            node.run(ConditionQuestions.BELONGINGS).onSuccess(this::belongings);
         }
-        node.ask(ConditionQuestions.OBSTACLES)
+        node.run(ConditionQuestions.OBSTACLES)
                 .onSuccess(replies -> tell(ConditionQuestions.obstacle(replies)))
                 .onComplete(done -> asking = false);
     }

@@ -4,12 +4,12 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,7 @@ public final class LoadReporter {
             return;
         }
         asking = true;
-        node.ask(QUESTIONS).onSuccess(this::answered).onComplete(done -> asking = false);
+        node.run(QUESTIONS).onSuccess(this::answered).onComplete(done -> asking = false);
     }
 
     private void answered(List<NodeReply> replies) {

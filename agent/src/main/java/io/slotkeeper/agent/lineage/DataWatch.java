@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.lease.LineageNote;
@@ -16,7 +17,6 @@ import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -98,7 +98,7 @@ public final class DataWatch {
     }
 
     private Future<Void> look(NodeView view) {
-        return node.ask(QUESTIONS).compose(replies -> {
+        return node.run(QUESTIONS).compose(replies -> {
             if (replies.subList(0, 3).stream().anyMatch(NodeReply::isError)) {
                 return Future.succeededFuture();
             }

@@ -9,8 +9,8 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 
 /**
- * Finds out without waiting that nobody listens at a port of this host: its kernel refuses a connection within the call that asks for one. The client
- * library takes several turns of the event loop to say the same, and a failover waits for it. Stateless; never blocks.
+ * Finds out without waiting that nobody listens at a port of this host: its kernel refuses a connection within the call that asks for one. Vert.x
+ * takes several turns of the event loop to say the same, and a failover waits for it. Stateless; never blocks.
  */
 final class ClosedPort {
 

@@ -1,10 +1,11 @@
 package io.slotkeeper.agent.node;
 
-import io.vertx.redis.client.Response;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /** Why a connection to the node was not made. */
@@ -13,18 +14,24 @@ public enum ConnectFailure {
     REFUSED,
     /** The connection was made, but nothing was heard. */
     NO_ANSWER,
-    /**
-     * It is Redis, and refuses the first {@code PING} for the moment: it loads its data, cannot write to its disk, or has too many
-     * clients.
-     */
+    /** It is Redis, and has too many clients for the moment. */
     PUT_OFF,
     /** Somebody listens, but what it says is no answer; or it speaks no TLS, or has another certificate than it should. */
     GARBAGE,
     /** Anything else, for example no route, or no answer of the network: it tells nothing of the process. */
     OTHER;
 
-    private static final List<String> FOR_THE_MOMENT =
-            List.of("loading ", "misconf ", "busy ", "masterdown ", "err max number of clients");
+    /** Who refuses a {@code PING} with one of these takes further commands, and their answers say more. */
+    private static final List<String> STAYS_OPEN =
+            List.of("NOAUTH", "NOPERM", "LOADING", "MISCONF", "BUSY", "MASTERDOWN");
+
+    /** By the answer to the first {@code PING}; empty when the connection can be used. */
+    static Optional<ConnectFailure> of(NodeReply greeting) {
+        if (!greeting.isError() || STAYS_OPEN.stream().anyMatch(greeting::isError)) {
+            return Optional.empty();
+        }
+        return Optional.of(greeting.error().startsWith("ERR max number of clients") ? PUT_OFF : GARBAGE);
+    }
 
     static ConnectFailure of(Throwable failure, boolean unixSocket) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -36,12 +43,9 @@ public enum ConnectFailure {
             if (unixSocket && cause instanceof IOException && text.contains("no such file")) {
                 return REFUSED;
             }
-            if (cause instanceof Response && FOR_THE_MOMENT.stream().anyMatch(text::startsWith)) {
-                return PUT_OFF;
-            }
             // A process that dies ends the connection in the middle of the handshake.
             boolean ended = text.contains("closed") || text.contains("reset");
-            if (cause instanceof Response || (cause instanceof SSLException && !ended)) {
+            if (cause instanceof ProtocolException || (cause instanceof SSLException && !ended)) {
                 return GARBAGE;
             }
         }

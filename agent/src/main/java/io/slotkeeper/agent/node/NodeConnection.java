@@ -5,15 +5,9 @@ import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.redis.client.ProtocolVersion;
-import io.vertx.redis.client.Redis;
-import io.vertx.redis.client.RedisConnection;
-import io.vertx.redis.client.RedisOptions;
-import io.vertx.redis.client.Request;
-import io.vertx.redis.client.Response;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +21,7 @@ import java.util.Optional;
  * connecting --refused--> waiting {@code reconnect} --> connecting
  * connecting --fails otherwise just after a break--> connecting, at once for some attempts, then each time after 1 ms: a
  *     dying process may still take a connection and reset it
- * connecting --PING is refused for the moment--> connecting, at once, with HELLO, which such a server takes
+ * connecting --the server has too many clients--> waiting {@code heartbeat} --> connecting
  * connecting --fails otherwise later, or no answer within {@code answerTimeout}--> waiting {@code retry} --> connecting
  * </pre>
  *
@@ -56,6 +50,7 @@ public final class NodeConnection implements NodeCommands {
         }
     }
 
+    private static final Request PING = Request.of("PING");
     private static final long JUST_BROKEN_NANOS = 1_000_000_000;
 
     /** No server is back so soon after its end, and meanwhile the processor is needed to replace it. */
@@ -68,7 +63,7 @@ public final class NodeConnection implements NodeCommands {
     private final Optional<RedisTls> tls;
     private final AgentTiming timing;
     private final Listener listener;
-    private Redis client;
+    private NetClient client;
     private Pipeline connection;
     /** Grows with every transition; callbacks of an earlier one are ignored. */
     private long phase;
@@ -79,9 +74,6 @@ public final class NodeConnection implements NodeCommands {
 
     /** Attempts since then that neither succeeded nor were refused. */
     private int unclear;
-
-    /** The client library greets with HELLO instead of PING. */
-    private boolean saysHello;
 
     /** Neither open nor trying. */
     private boolean resting = true;
@@ -149,54 +141,7 @@ public final class NodeConnection implements NodeCommands {
 
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
-        Pipeline current = connection;
-        if (current == null) {
-            return Future.failedFuture(
-                    new NodeLostException(false, "there is no connection to the node at " + address));
-        }
-        if (requests.isEmpty()) {
-            return Future.succeededFuture(List.of());
-        }
-        Promise<List<NodeReply>> promise = Promise.promise();
-        NodeReply[] replies = new NodeReply[requests.size()];
-        int[] missing = {requests.size()};
-        for (int i = 0; i < replies.length; i++) {
-            int index = i;
-            current.send(requests.get(i), answer -> {
-                if (answer.failed() && !isOfNode(answer.cause())) {
-                    promise.tryFail(lost());
-                    return;
-                }
-                replies[index] = answer.succeeded()
-                        ? NodeReply.of(answer.result())
-                        : NodeReply.error(String.valueOf(answer.cause()));
-                if (--missing[0] == 0) {
-                    promise.tryComplete(List.of(replies));
-                }
-            });
-        }
-        return promise.future();
-    }
-
-    /** The client library gives up all answers when one is an error, so each question is asked by itself then. */
-    @Override
-    public Future<List<NodeReply>> ask(List<Request> questions) {
-        Pipeline current = connection;
-        if (current == null || questions.size() < 2 || !current.hasRoomFor(questions.size())) {
-            return run(questions);
-        }
-        return current.batch(questions)
-                .map(answers -> answers.stream().map(NodeReply::of).toList())
-                .recover(cause -> isOfNode(cause) ? run(questions) : Future.failedFuture(lost()));
-    }
-
-    /** An error of Redis is a Response; the client's own errors are written without a space. */
-    private static boolean isOfNode(Throwable cause) {
-        return cause instanceof Response response && !String.valueOf(response).startsWith("CONNECTION_CLOSED");
-    }
-
-    private NodeLostException lost() {
-        return new NodeLostException(true, "the connection to the node at " + address + " broke");
+        return isOpen() ? connection.run(requests) : Future.failedFuture(NodeLostException.unconnected(address));
     }
 
     private void connect() {
@@ -212,30 +157,36 @@ public final class NodeConnection implements NodeCommands {
                 attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no answer to PING"));
             }
         });
-        client.connect().onComplete(result -> {
-            vertx.cancelTimer(timer);
-            if (phase != current) {
-                discard(result.result());
-            } else if (result.succeeded()) {
-                opened(result.result());
-            } else {
-                attemptFailed(ConnectFailure.of(result.cause(), address.isUnix()), result.cause());
-            }
-        });
+        client.connect(address.toSocketAddress())
+                .map(socket -> new Pipeline(socket, address))
+                .compose(fresh -> fresh.run(PING).map(reply -> new Greeting(fresh, reply)))
+                .onComplete(result -> {
+                    vertx.cancelTimer(timer);
+                    if (phase != current) {
+                        // Its client was closed, and the connection with it.
+                        return;
+                    }
+                    if (result.succeeded()) {
+                        greeted(result.result());
+                    } else {
+                        attemptFailed(ConnectFailure.of(result.cause(), address.isUnix()), result.cause());
+                    }
+                });
     }
 
-    private static void discard(RedisConnection tooLate) {
-        if (tooLate != null) {
-            tooLate.close();
+    private record Greeting(Pipeline connection, NodeReply reply) {}
+
+    private void greeted(Greeting greeting) {
+        Optional<ConnectFailure> failure = ConnectFailure.of(greeting.reply);
+        if (failure.isPresent()) {
+            discardClient();
+            attemptFailed(failure.get(), new NodeLostException(false, greeting.reply.error()));
+            return;
         }
-    }
-
-    private void opened(RedisConnection fresh) {
         long current = ++phase;
         connectingSince = 0;
-        connection = new Pipeline(fresh);
-        fresh.endHandler(end -> ended(current));
-        fresh.exceptionHandler(failure -> ended(current));
+        connection = greeting.connection;
+        connection.onEnd(() -> ended(current));
         listener.connected();
     }
 
@@ -262,12 +213,6 @@ public final class NodeConnection implements NodeCommands {
     private void attemptFailed(ConnectFailure failure, Throwable cause) {
         leave();
         listener.failed(failure, cause);
-        if (failure == ConnectFailure.PUT_OFF) {
-            saysHello = !saysHello;
-            discardClient();
-            later(saysHello ? 0 : timing.heartbeat().toMillis());
-            return;
-        }
         long pause = pauseMillis(failure);
         if (tls.isPresent() && pause == timing.retry().toMillis()) {
             // Certificates may have been replaced since this client has read them.
@@ -277,6 +222,9 @@ public final class NodeConnection implements NodeCommands {
     }
 
     private long pauseMillis(ConnectFailure failure) {
+        if (failure == ConnectFailure.PUT_OFF) {
+            return timing.heartbeat().toMillis();
+        }
         long brokenNanos = brokenAt == 0 ? Long.MAX_VALUE : System.nanoTime() - brokenAt;
         if (failure == ConnectFailure.REFUSED) {
             return Math.max(timing.reconnect().toMillis(), FAILOVER_MILLIS - brokenNanos / 1_000_000);
@@ -313,17 +261,9 @@ public final class NodeConnection implements NodeCommands {
         client = newClient();
     }
 
-    private Redis newClient() {
+    private NetClient newClient() {
         NetClientOptions net = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int)
                 timing.connectTimeout().toMillis());
-        // Without need no HELLO: AUTH and the first probe go out together, and RESP2 is what every version speaks.
-        return Redis.createClient(
-                vertx,
-                new RedisOptions()
-                        .setConnectionString(address.connectionString(tls.isPresent()))
-                        .setProtocolNegotiation(saysHello)
-                        .setPreferredProtocolVersion(ProtocolVersion.RESP2)
-                        .setMaxWaitingHandlers(Pipeline.CAPACITY)
-                        .setNetClientOptions(tls.map(files -> files.secure(net)).orElse(net)));
+        return vertx.createNetClient(tls.map(files -> files.secure(net)).orElse(net));
     }
 }

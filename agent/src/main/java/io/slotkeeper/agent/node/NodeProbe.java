@@ -2,13 +2,13 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Redundancy;
 import io.slotkeeper.core.protocol.Resumed;
-import io.vertx.redis.client.Request;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +57,8 @@ public final class NodeProbe {
     private Optional<NodeId> followed = Optional.empty();
     private String nodesReadAt = "";
     private long digest;
+    private int knownNodes;
+    private LooseEnds looseEnds = LooseEnds.NONE;
     private long keys;
     private NodeConfig config = NodeConfig.DEFAULTS;
     private boolean fenced;
@@ -215,6 +217,8 @@ public final class NodeProbe {
             nodes = Optional.of(all);
             followed = copiedAddress.followed(all, replication, server.isValkey());
             digest = all.digest();
+            knownNodes = all.knownNodes();
+            looseEnds = all.looseEnds();
             nodesReadAt = clusterMark();
             readConfig(replies.subList(4, 7));
         }
@@ -324,8 +328,8 @@ public final class NodeProbe {
                 self.configEpoch(),
                 self.slots(),
                 digest,
-                all.knownNodes(),
-                all.looseEnds(),
+                knownNodes,
+                looseEnds,
                 cluster.text("cluster_state").equals("ok"),
                 fenced,
                 syncHeld || holding,

@@ -1,32 +1,42 @@
 package io.slotkeeper.agent.node;
 
-import io.vertx.redis.client.Response;
-import io.vertx.redis.client.ResponseType;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 
-/**
- * One answer of the node.
- *
- * @param value what it said; absent for an error and for nil
- * @param error the error as Redis words it, code first; empty when it is none
- */
-public record NodeReply(Optional<Response> value, String error) {
-    public NodeReply {
-        Objects.requireNonNull(value);
-        Objects.requireNonNull(error);
+/** One answer of the node: a text or a number, an array, nil, or an error. Nobody changes what it gives away. */
+public final class NodeReply {
+    private static final byte[] NO_BYTES = {};
+
+    static final NodeReply NIL = new NodeReply(NO_BYTES, List.of(), "");
+
+    private final byte[] bytes;
+    private final List<NodeReply> elements;
+    private final String error;
+
+    private NodeReply(byte[] bytes, List<NodeReply> elements, String error) {
+        this.bytes = bytes;
+        this.elements = elements;
+        this.error = error;
     }
 
-    static NodeReply of(Response response) {
-        return response != null && response.type() == ResponseType.ERROR
-                ? error(response.toString())
-                : new NodeReply(Optional.ofNullable(response), "");
+    /** A text, or the digits of a number. */
+    public static NodeReply of(byte[] text) {
+        return new NodeReply(text, List.of(), "");
+    }
+
+    static NodeReply of(List<NodeReply> elements) {
+        return new NodeReply(NO_BYTES, elements, "");
     }
 
     public static NodeReply error(String text) {
-        return new NodeReply(Optional.empty(), text.isEmpty() ? "ERR unknown error" : withoutArguments(text));
+        return new NodeReply(NO_BYTES, List.of(), text.isEmpty() ? "ERR unknown error" : withoutArguments(text));
+    }
+
+    /** The error as Redis words it, code first; empty when it is none. */
+    public String error() {
+        return error;
     }
 
     /** A server that does not know a command repeats its arguments, and one of them may be a password. */
@@ -45,26 +55,39 @@ public record NodeReply(Optional<Response> value, String error) {
         return error.equals(code) || error.startsWith(code + " ");
     }
 
-    /** The text, empty for nil and errors. */
+    /** Whether it is nil or an error. */
+    public boolean isAbsent() {
+        return this == NIL || isError();
+    }
+
+    /** The bytes of a text, none for anything else. */
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    /** The text, empty for nil, errors and arrays. */
     public String text() {
-        return value.map(Response::toString).orElse("");
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** The number, 0 for nil and errors. */
     public long number() {
-        return value.map(Response::toLong).orElse(0L);
+        return isAbsent() ? 0 : Long.parseLong(text());
     }
 
     /** Number of elements of an array, 0 for anything else. */
     public int size() {
-        return value.filter(reply -> reply.type() == ResponseType.MULTI && reply.isArray())
-                .map(Response::size)
-                .orElse(0);
+        return elements.size();
+    }
+
+    /** The elements of an array, none for anything else. */
+    public List<NodeReply> elements() {
+        return elements;
     }
 
     /** An element of an array. */
     public NodeReply element(int index) {
-        return of(value.orElseThrow().get(index));
+        return elements.get(index);
     }
 
     /** The values by name of an array in which names and values follow each other. */

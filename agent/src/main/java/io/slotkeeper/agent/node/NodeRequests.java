@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.Credentials;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +22,7 @@ public final class NodeRequests {
 
     /** A command and its arguments. */
     public static Request of(String command, Collection<String> arguments) {
-        Request request = Request.cmd(Command.create(command));
+        Request request = Request.of(command);
         arguments.forEach(request::arg);
         return request;
     }

@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.node;
 
-import io.vertx.redis.client.Request;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

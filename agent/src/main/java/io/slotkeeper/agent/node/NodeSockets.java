@@ -8,7 +8,6 @@ import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -44,10 +43,9 @@ public final class NodeSockets {
 
     /** Opens a connection. */
     public Future<NetSocket> connect(RedisAddress address) {
-        SocketAddress at = address.isUnix()
-                ? SocketAddress.domainSocketAddress(address.path())
-                : SocketAddress.inetSocketAddress(address.port(), address.host());
-        return client.connect(new ConnectOptions().setRemoteAddress(at).setSsl(encrypted && !address.isUnix()));
+        return client.connect(new ConnectOptions()
+                .setRemoteAddress(address.toSocketAddress())
+                .setSsl(encrypted && !address.isUnix()));
     }
 
     /** Closes all of them; what has not left this host yet is dropped. */

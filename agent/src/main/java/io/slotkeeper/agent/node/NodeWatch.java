@@ -10,13 +10,11 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -205,7 +203,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public Future<List<NodeReply>> runAndRead(List<Request> commands) {
         Future<List<NodeReply>> done = connection.run(commands);
-        return timed(NodeProbe.requests(NodeProbe.Depth.FULL), connection::ask).compose(answers -> {
+        return timed(NodeProbe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
             take(answers);
             return done;
         });
@@ -255,11 +253,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
         return connection.run(requests);
-    }
-
-    @Override
-    public Future<List<NodeReply>> ask(List<Request> questions) {
-        return connection.ask(questions);
     }
 
     @Override
@@ -331,7 +324,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         NodeRequests.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
         requests.addAll(NodeProbe.requests(NodeProbe.Depth.CONNECT));
-        return timed(requests, connection::run).map(replies -> {
+        return timed(requests).map(replies -> {
             greeted = take(replies.subList(skip, replies.size())).complete();
             probe.introduction().ifPresent(osProcess::introduced);
             view.filter(fresh -> greeted).map(NodeView::runId).ifPresent(end::greeted);
@@ -340,7 +333,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private Future<Void> ask(NodeProbe.Depth depth) {
-        return timed(NodeProbe.requests(depth), connection::ask).compose(replies -> {
+        return timed(NodeProbe.requests(depth)).compose(replies -> {
             take(replies);
             return depth == NodeProbe.Depth.LIGHT && probe.stale()
                     ? ask(NodeProbe.Depth.FULL)
@@ -348,17 +341,16 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         });
     }
 
-    private Future<List<NodeReply>> timed(
-            List<Request> requests, Function<List<Request>, Future<List<NodeReply>>> way) {
+    private Future<List<NodeReply>> timed(List<Request> requests) {
         long start = System.nanoTime();
         if (requests.size() > NodeProbe.requests(NodeProbe.Depth.LIGHT).size()) {
             fullProbeAt = start;
         }
         if (!connection.isOpen()) {
-            return way.apply(requests);
+            return connection.run(requests);
         }
         openProbes.addLast(start);
-        return way.apply(requests).onComplete(result -> {
+        return connection.run(requests).onComplete(result -> {
             lastAskedAt = openProbes.removeFirst();
             if (result.succeeded()) {
                 listener.probeAnswered(System.nanoTime() - start);

@@ -1,75 +1,119 @@
 package io.slotkeeper.agent.node;
 
-import io.vertx.core.AsyncResult;
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
-import io.vertx.redis.client.RedisConnection;
-import io.vertx.redis.client.Request;
-import io.vertx.redis.client.Response;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.net.ProtocolException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Sends any number of commands on one connection, in order. The client library refuses those beyond a number of unanswered ones and takes later ones
- * again, which would leave the node within a transaction for ever. So they wait here. All on the agent's event loop.
- */
-final class Pipeline {
-    /** Unanswered commands that the library has to allow for. */
-    static final int CAPACITY = 16_384;
+/** Sends any number of commands on one open connection, without waiting, and gives each answer to who asked. All on the agent's event loop. */
+final class Pipeline implements NodeCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
 
-    /** Half of that: a batch ends with its first error, while its other answers are still to come. */
-    private static final int WINDOW = CAPACITY / 2;
+    /** As much as a server reads at a time. */
+    private static final int WRITE_BYTES = 16 * 1024;
 
-    private final RedisConnection connection;
-    private final Deque<Waiting> backlog = new ArrayDeque<>();
-    private int unanswered;
-    private boolean draining;
+    /** Whoever gets it makes a copy, and a full heap ends the agent. */
+    private static final long LONGEST_TEXT = Runtime.getRuntime().maxMemory() / 3;
 
-    private record Waiting(Request request, Handler<AsyncResult<Response>> then) {}
+    private final NetSocket socket;
+    private final RedisAddress address;
+    private final ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, this::answered);
+    private final Deque<Batch> unanswered = new ArrayDeque<>();
+    private Runnable ended = () -> {};
+    private boolean over;
 
-    Pipeline(RedisConnection connection) {
-        this.connection = connection;
+    private record Batch(int size, List<NodeReply> replies, Promise<List<NodeReply>> promise) {}
+
+    Pipeline(NetSocket socket, RedisAddress address) {
+        this.socket = socket;
+        this.address = address;
+        socket.handler(this::received);
+        socket.exceptionHandler(this::end);
+        socket.closeHandler(closed -> end(null));
     }
 
-    /** Whether so many commands can be sent at once. */
-    boolean hasRoomFor(int commands) {
-        return backlog.isEmpty() && unanswered + commands <= WINDOW;
+    /** Calls back once, when the connection has ended and all that waited for an answer has failed. */
+    void onEnd(Runnable then) {
+        ended = then;
     }
 
-    void send(Request request, Handler<AsyncResult<Response>> then) {
-        if (hasRoomFor(1)) {
-            write(request, then);
-        } else {
-            backlog.add(new Waiting(request, then));
+    @Override
+    public Future<List<NodeReply>> run(List<Request> requests) {
+        if (over) {
+            return Future.failedFuture(NodeLostException.unconnected(address));
+        }
+        if (requests.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        Batch batch = new Batch(requests.size(), new ArrayList<>(requests.size()), Promise.promise());
+        unanswered.add(batch);
+        RespWriter out = new RespWriter();
+        for (Request request : requests) {
+            if (out.length() >= WRITE_BYTES) {
+                write(out);
+            }
+            request.writeTo(out);
+        }
+        write(out);
+        return batch.promise.future();
+    }
+
+    /** Whatever fails a write ends the connection too. */
+    private void write(RespWriter out) {
+        socket.write(Buffer.buffer(out.length()).appendBytes(out.array(), 0, out.length()));
+        out.clear();
+    }
+
+    private void received(Buffer chunk) {
+        try {
+            if (!over) {
+                decoder.read(chunk.getBytes());
+            }
+        } catch (ProtocolException e) {
+            end(e);
         }
     }
 
-    /** In one write; there has to be room. */
-    Future<List<Response>> batch(List<Request> requests) {
-        unanswered += requests.size();
-        return connection.batch(requests).andThen(ended -> answered(requests.size()));
-    }
-
-    private void write(Request request, Handler<AsyncResult<Response>> then) {
-        unanswered++;
-        connection.send(request).onComplete(answer -> {
-            answered(1);
-            then.handle(answer);
-        });
-    }
-
-    /** A connection that has ended answers at once: no recursion then. */
-    private void answered(int commands) {
-        unanswered -= commands;
-        if (draining) {
+    private void answered(NodeReply reply) {
+        Batch batch = unanswered.peek();
+        if (batch == null) {
+            end(new ProtocolException("it answers what nobody has asked"));
             return;
         }
-        draining = true;
-        while (!backlog.isEmpty() && unanswered < WINDOW) {
-            Waiting next = backlog.remove();
-            write(next.request, next.then);
+        batch.replies.add(reply);
+        if (batch.replies.size() == batch.size) {
+            complete(unanswered.remove(), null);
         }
-        draining = false;
+    }
+
+    /** @param cause null when the connection was closed */
+    private void end(Throwable cause) {
+        if (over) {
+            return;
+        }
+        over = true;
+        socket.close();
+        while (!unanswered.isEmpty()) {
+            complete(unanswered.remove(), NodeLostException.broken(address, cause));
+        }
+        ended.run();
+    }
+
+    /** A fault of whoever waits must not cost the rest of a chunk: all later answers would go to the wrong questions. */
+    private void complete(Batch batch, Throwable failure) {
+        try {
+            batch.promise.complete(batch.replies, failure);
+        } catch (RuntimeException e) {
+            LOG.error("An answer of the node at {} could not be handled", address, e);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.node;
 
 import io.vertx.core.Future;
-import io.vertx.redis.client.Request;
 import java.util.List;
 
 /**
@@ -18,11 +17,6 @@ public final class ServingNode implements NodeCommands {
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
         return node.run(requests).compose(ServingNode::served);
-    }
-
-    @Override
-    public Future<List<NodeReply>> ask(List<Request> questions) {
-        return node.ask(questions).compose(ServingNode::served);
     }
 
     private static Future<List<NodeReply>> served(List<NodeReply> replies) {

@@ -9,7 +9,6 @@ import io.slotkeeper.bus.line.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -46,11 +45,6 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
         return open().compose(open -> open.run(requests));
-    }
-
-    @Override
-    public Future<List<NodeReply>> ask(List<Request> questions) {
-        return open().compose(open -> open.ask(questions));
     }
 
     /** Succeeds when it is open, and sends no command. */

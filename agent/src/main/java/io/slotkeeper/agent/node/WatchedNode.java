@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.node;
 
 import io.vertx.core.Future;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -107,7 +107,7 @@ public final class AtomicSlotsHandler {
             if (owns(target, order.slots())) {
                 return Future.succeededFuture(figures(0, 0));
             }
-            return node.ask(SlotCommands.count(order.slots())).compose(counts -> {
+            return node.run(SlotCommands.count(order.slots())).compose(counts -> {
                 long keys = counts.stream().mapToLong(NodeReply::number).sum();
                 return new ServingNode(node)
                         .run(COMMAND)

@@ -3,12 +3,11 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,7 +28,6 @@ final class KeyDeletion {
 
     private static final int BYTES_AT_ONCE = 1 << 20;
 
-    private static final Command UNLINK = Command.create("UNLINK");
     private static final Request ASKING = NodeRequests.of("ASKING");
 
     private final NodeCommands holder;
@@ -82,7 +80,7 @@ final class KeyDeletion {
     private void goOn() {
         boolean inTime = System.nanoTime() - untilNanos <= 0;
         if (inTime && !left.isEmpty()) {
-            holder.ask(nextLists()).compose(this::erase).onComplete(deleted -> goOn(), end::fail);
+            holder.run(nextLists()).compose(this::erase).onComplete(deleted -> goOn(), end::fail);
         } else {
             end.complete(inTime);
         }
@@ -118,19 +116,19 @@ final class KeyDeletion {
      * missing that has expired and is still there: then they are deleted one by one.
      */
     private static Future<?> unlink(NodeCommands node, List<List<Buffer>> slots) {
-        return node.ask(slots.stream().flatMap(KeyDeletion::unlinking).toList()).compose(replies -> {
+        return node.run(slots.stream().flatMap(KeyDeletion::unlinking).toList()).compose(replies -> {
             List<Request> singly = IntStream.range(0, slots.size())
                     .filter(i -> replies.get(2 * i + 1).isError())
                     .boxed()
                     .flatMap(i -> slots.get(i).stream())
                     .flatMap(name -> unlinking(List.of(name)))
                     .toList();
-            return singly.isEmpty() ? Future.succeededFuture() : node.ask(singly);
+            return singly.isEmpty() ? Future.succeededFuture() : node.run(singly);
         });
     }
 
     static Stream<Request> unlinking(List<Buffer> names) {
-        Request unlink = Request.cmd(UNLINK);
+        Request unlink = Request.of("UNLINK");
         names.forEach(unlink::arg);
         return Stream.of(ASKING, unlink);
     }

@@ -78,7 +78,7 @@ final class KeyRestore {
         return node.run(AtomicSlotsHandler.COMMAND)
                 .compose(known -> known.isError() || AtomicSlotsHandler.takesSlots(known)
                         ? Future.succeededFuture(SlotSet.empty())
-                        : node.ask(SlotCommands.count(slots))
+                        : node.run(SlotCommands.count(slots))
                                 .map(counts -> SlotSet.ofSlots(IntStream.range(0, all.length)
                                         .filter(i -> !counts.get(i).isError()
                                                 && counts.get(i).number() == 0)

@@ -2,17 +2,15 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds {@code MIGRATE} to one node and reads what it answers. Passwords are in it: it is never logged. */
 final class MigrateCommand {
-    private static final Command MIGRATE = Command.create("MIGRATE");
     private static final String DATABASE = "0";
 
     private final Endpoint target;
@@ -38,7 +36,7 @@ final class MigrateCommand {
     }
 
     private Request request(List<Buffer> keys, List<String> options, long timeoutMillis) {
-        Request request = Request.cmd(MIGRATE)
+        Request request = Request.of("MIGRATE")
                 .arg(target.host())
                 .arg(target.port())
                 .arg("")

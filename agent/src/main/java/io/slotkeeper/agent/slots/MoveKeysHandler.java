@@ -52,7 +52,7 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     }
 
     private Future<Outcome> count(SlotOrder.MoveKeys order, KeyMover mover) {
-        return node.ask(SlotCommands.count(order.slots())).compose(replies -> {
+        return node.run(SlotCommands.count(order.slots())).compose(replies -> {
             Optional<NodeReply> refused =
                     replies.stream().filter(NodeReply::isError).findFirst();
             if (refused.isPresent()) {

@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class OpenSlotsHandler {
 
     public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
         return new ServingNode(node)
-                .ask(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+                .run(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
                 .compose(about -> count(order.slots(), AtomicSlotsHandler.takesSlots(about.get(0)))
                         .map(counts -> counted(counts, about)));
     }
@@ -60,7 +60,7 @@ public final class OpenSlotsHandler {
         if (slots.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        return hiding ? HiddenKeys.count(marks, slots) : node.ask(SlotCommands.count(slots));
+        return hiding ? HiddenKeys.count(marks, slots) : node.run(SlotCommands.count(slots));
     }
 
     private static Outcome counted(List<NodeReply> counts, List<NodeReply> about) {

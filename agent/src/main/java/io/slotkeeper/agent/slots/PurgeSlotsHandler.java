@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -21,7 +22,6 @@ import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,7 +87,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     }
 
     private Future<List<Holding>> count(SlotSet slots, boolean hides) {
-        return node.ask(SlotCommands.count(slots))
+        return node.run(SlotCommands.count(slots))
                 .map(counts -> Holding.of(slots, counts))
                 .compose(holding -> hides && holding.isEmpty()
                         ? HiddenKeys.requireShown(node, slots).map(holding)

@@ -3,8 +3,8 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.vertx.core.Future;
-import io.vertx.redis.client.Request;
 import java.util.List;
 
 /**

@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyDeletion.Holding;
@@ -13,8 +14,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,7 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaCopies {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaCopies.class);
-    private static final Command RESTORE = Command.create("RESTORE-ASKING");
     /** An empty string, as {@code DUMP} of Redis 6.2 writes it. */
     private static final byte[] EMPTY = HexFormat.of().parseHex("000009008d690d8c5bf9c16b");
     /** Should the agent die before it deletes such a key, nobody may take it for a copy. */
@@ -88,7 +86,7 @@ final class ReplicaCopies {
         List<Request> questions = new ArrayList<>(SlotCommands.count(slots));
         questions.add(NodeRequests.INFO_REPLICATION);
         return connection
-                .ask(questions)
+                .run(questions)
                 .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .map(replies -> Optional.of(new Found(address, Holding.of(slots, replies), own.onlineReplicas()))
                         .filter(found -> !found.slots().isEmpty() && follows(replies.get(slots.size()), own)))
@@ -110,7 +108,7 @@ final class ReplicaCopies {
      */
     Future<Boolean> delete(Found found, long untilNanos) {
         SideConnection replica = new SideConnection(vertx, options, found.replica());
-        NodeCommands lister = lists -> replica.ask(lists).timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+        NodeCommands lister = lists -> replica.run(lists).timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
         return KeyDeletion.run(lister, names -> makeAndUnlink(names, found.linked()), found.slots(), untilNanos)
                 .map(true)
                 .recover(e -> {
@@ -128,7 +126,7 @@ final class ReplicaCopies {
     private Future<?> makeAndUnlink(List<List<Buffer>> slots, long linked) {
         List<Request> requests = new ArrayList<>();
         slots.stream().flatMap(List::stream).forEach(name -> {
-            requests.add(Request.cmd(RESTORE)
+            requests.add(Request.of("RESTORE-ASKING")
                     .arg(name)
                     .arg(LIFETIME_MILLIS)
                     .arg(EMPTY)
@@ -137,7 +135,7 @@ final class ReplicaCopies {
         });
         // Else the replica would name the same keys again.
         requests.add(NodeRequests.of("WAIT", Long.toString(linked), "100"));
-        return node.ask(requests).compose(replies -> replies.stream()
+        return node.run(requests).compose(replies -> replies.stream()
                 .filter(NodeReply::isError)
                 .findFirst()
                 .map(refused -> Future.failedFuture(refused.error()))

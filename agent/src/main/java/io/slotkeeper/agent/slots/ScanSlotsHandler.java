@@ -2,6 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -12,8 +13,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,9 +24,6 @@ import java.util.function.Consumer;
  * at the node, or, where the agent's user may run none, key by key.
  */
 public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots> {
-    private static final Command READONLY = Command.create("READONLY");
-    private static final Command MEMORY = Command.create("MEMORY");
-    private static final Command EVAL = Command.create("EVAL");
     /** Replies with the sum and the largest. */
     private static final String WEIGH = "local sum, most = 0, 0 "
             + "for i = 1, #KEYS do "
@@ -69,8 +65,8 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     @Override
     public Future<Outcome> handle(SlotOrder.ScanSlots order, Permit permit) {
         // A replica answers for its primary's keys only when it is asked to.
-        return node.run(Request.cmd(READONLY))
-                .compose(allowed -> node.ask(SlotCommands.count(order.slots())))
+        return node.run(Request.of("READONLY"))
+                .compose(allowed -> node.run(SlotCommands.count(order.slots())))
                 .compose(counts -> new Scan(order, counts).run());
     }
 
@@ -117,7 +113,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         }
 
         private void ask(List<Request> requests, Consumer<List<NodeReply>> then) {
-            node.ask(requests)
+            node.run(requests)
                     .onSuccess(replies -> {
                         then.accept(replies);
                         goOn();
@@ -200,17 +196,17 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     }
 
     private static Request script(Counted counted) {
-        return Request.cmd(EVAL).arg(WEIGH_SLOT).arg(0).arg(counted.slot()).arg(MOST_KEYS_PER_SLOT);
+        return Request.of("EVAL").arg(WEIGH_SLOT).arg(0).arg(counted.slot()).arg(MOST_KEYS_PER_SLOT);
     }
 
     private static Request script(Part part) {
-        Request request = Request.cmd(EVAL).arg(WEIGH).arg(part.keys().size());
+        Request request = Request.of("EVAL").arg(WEIGH).arg(part.keys().size());
         part.keys().forEach(request::arg);
         return request;
     }
 
     /** {@code MEMORY USAGE}, which looks at a few elements of a collection. */
     static Request usage(Buffer key) {
-        return Request.cmd(MEMORY).arg("USAGE").arg(key);
+        return Request.of("MEMORY").arg("USAGE").arg(key);
     }
 }

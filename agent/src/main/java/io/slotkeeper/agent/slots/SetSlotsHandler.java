@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -18,7 +19,6 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +173,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     private Future<Outcome> giveUp(SlotMark mark, Permit permit) {
         int[] slots = mark.slots().stream().toArray();
         List<Request> counts = SlotCommands.count(mark.slots());
-        return node.ask(counts).compose(replies -> {
+        return node.run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
                     return Future.succeededFuture(Outcome.failed(KeysLeft.say(slots[i])));

@@ -4,19 +4,16 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 
 /** {@code CLUSTER} commands about single slots. */
 public final class SlotCommands {
-    private static final Command CLUSTER = Command.create("CLUSTER");
-    private static final Command EVAL = Command.create("EVAL");
     /** Replies with every key and its memory. */
     private static final String WEIGH =
             "local keys, weighed = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], ARGV[2]), {} "
@@ -83,7 +80,7 @@ public final class SlotCommands {
     }
 
     private static Request about(String subcommand, int slot) {
-        return Request.cmd(CLUSTER).arg(subcommand).arg(slot);
+        return Request.of("CLUSTER").arg(subcommand).arg(slot);
     }
 
     /** What counts the keys of every slot, in ascending order of the slots. */
@@ -125,7 +122,7 @@ public final class SlotCommands {
     static List<Buffer> names(NodeReply reply) {
         List<Buffer> names = new ArrayList<>();
         for (int i = 0; i < reply.size(); i++) {
-            names.add(reply.value().orElseThrow().get(i).toBuffer());
+            names.add(Buffer.buffer(reply.element(i).bytes()));
         }
         return names;
     }
@@ -135,7 +132,7 @@ public final class SlotCommands {
 
     /** What lists some keys of a slot with their memory, for users that may run scripts. */
     static Request weighedKeys(int slot, int count) {
-        return Request.cmd(EVAL).arg(WEIGH).arg(0).arg(slot).arg(count);
+        return Request.of("EVAL").arg(WEIGH).arg(0).arg(slot).arg(count);
     }
 
     /** The keys that the answer to {@link #weighedKeys} names. */
@@ -143,7 +140,7 @@ public final class SlotCommands {
         List<Weighed> keys = new ArrayList<>();
         for (int i = 0; i + 1 < reply.size(); i += 2) {
             keys.add(new Weighed(
-                    reply.value().orElseThrow().get(i).toBuffer(),
+                    Buffer.buffer(reply.element(i).bytes()),
                     reply.element(i + 1).number()));
         }
         return keys;

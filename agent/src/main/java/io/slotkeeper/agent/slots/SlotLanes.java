@@ -5,10 +5,10 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.SideConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class SlotLanes {
         if (sayings.size() <= FEW) {
             return usual.run(requests(sayings.stream()));
         }
-        return usual.ask(QUESTIONS).compose(replies -> areOfUse(replies) ? openAndSay(sayings) : sayInTurn(sayings));
+        return usual.run(QUESTIONS).compose(replies -> areOfUse(replies) ? openAndSay(sayings) : sayInTurn(sayings));
     }
 
     private static boolean areOfUse(List<NodeReply> replies) {
@@ -83,7 +83,7 @@ public final class SlotLanes {
     }
 
     private Future<List<NodeReply>> sayInTurn(List<Saying> sayings) {
-        return usual.ask(requests(sayings.stream()));
+        return usual.run(requests(sayings.stream()));
     }
 
     private Future<List<NodeReply>> sayAtOnce(List<Saying> sayings) {

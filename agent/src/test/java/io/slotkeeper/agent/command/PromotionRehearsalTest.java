@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Request;
-import io.vertx.redis.client.impl.types.SimpleStringType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ class PromotionRehearsalTest {
         Vertx vertx = Vertx.vertx();
         RecordingNode node = new RecordingNode();
         assertThat(new PromotionRehearsal(vertx, node).play().succeeded()).isTrue();
-        assertThat(node.commands).singleElement().matches(command -> command.contains("ping"));
+        assertThat(node.commands).containsExactly("PING");
         vertx.close();
     }
 
@@ -66,7 +66,7 @@ class PromotionRehearsalTest {
         @Override
         public Future<List<NodeReply>> run(List<Request> requests) {
             return Future.succeededFuture(requests.stream()
-                    .map(request -> new NodeReply(Optional.of(SimpleStringType.OK), ""))
+                    .map(request -> NodeReply.of(RespWriter.bytes("OK")))
                     .toList());
         }
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.redis.client.impl.types.SimpleStringType;
+import io.slotkeeper.core.resp.RespWriter;
 import org.junit.jupiter.api.Test;
 
 class NodeReplyTest {
@@ -16,6 +16,6 @@ class NodeReplyTest {
 
     @Test
     void aWordHasNoElements() {
-        assertThat(NodeReply.of(SimpleStringType.OK).size()).isZero();
+        assertThat(NodeReply.of(RespWriter.bytes("OK")).size()).isZero();
     }
 }

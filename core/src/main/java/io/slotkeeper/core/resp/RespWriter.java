@@ -8,13 +8,9 @@ import java.util.Arrays;
  * many. For one thread.
  */
 public final class RespWriter {
-    private static final byte[] LINE_BREAK = {'\r', '\n'};
-    /** Of the longest number, and what stands before it. */
-    private static final int MOST_DIGITS = 20;
 
     private byte[] bytes;
     private int length;
-    private final byte[] digits = new byte[MOST_DIGITS];
 
     public RespWriter() {
         this(512);
@@ -69,7 +65,7 @@ public final class RespWriter {
 
     /** Appends one word. */
     public RespWriter word(byte[] word) {
-        return beginWord(word.length).raw(word, 0, word.length).raw(LINE_BREAK, 0, LINE_BREAK.length);
+        return beginWord(word.length).raw(word, 0, word.length).lineBreak();
     }
 
     /** Begins a word whose bytes are appended by the caller, with the line break after them. */
@@ -81,14 +77,12 @@ public final class RespWriter {
     public RespWriter line(char sign, String rest) {
         return raw(new byte[] {(byte) sign})
                 .raw(rest.getBytes(StandardCharsets.ISO_8859_1))
-                .raw(LINE_BREAK);
+                .lineBreak();
     }
 
     /** Appends bytes as they are. */
     public RespWriter raw(byte[] from, int at, int count) {
-        if (length + count > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(length + count, 2 * bytes.length));
-        }
+        reserve(count);
         System.arraycopy(from, at, bytes, length, count);
         length += count;
         return this;
@@ -100,14 +94,35 @@ public final class RespWriter {
 
     /** Appends a line with a number that is not negative: mostly how much of something follows. */
     public RespWriter number(char sign, long number) {
-        int first = MOST_DIGITS;
-        long rest = number;
-        do {
-            digits[--first] = (byte) ('0' + rest % 10);
-            rest /= 10;
-        } while (rest > 0);
-        digits[--first] = (byte) sign;
-        return raw(digits, first, MOST_DIGITS - first).raw(LINE_BREAK, 0, LINE_BREAK.length);
+        if (number > Integer.MAX_VALUE) {
+            return line(sign, Long.toString(number));
+        }
+        // Without the optimising compiler each division of a long is a call into the JVM.
+        int rest = (int) number;
+        int digits = 1;
+        for (long bound = 10; bound <= rest; bound *= 10) {
+            digits++;
+        }
+        reserve(1 + digits);
+        bytes[length] = (byte) sign;
+        for (int place = digits; place > 0; place--, rest /= 10) {
+            bytes[length + place] = (byte) ('0' + rest % 10);
+        }
+        length += 1 + digits;
+        return lineBreak();
+    }
+
+    private RespWriter lineBreak() {
+        reserve(2);
+        bytes[length++] = '\r';
+        bytes[length++] = '\n';
+        return this;
+    }
+
+    private void reserve(int count) {
+        if (length + count > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(length + count, 2 * bytes.length));
+        }
     }
 
     public byte[] toArray() {

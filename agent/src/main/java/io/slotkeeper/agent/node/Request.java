@@ -1,0 +1,52 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.core.resp.RespWriter;
+import io.vertx.core.buffer.Buffer;
+
+/** A command to a node, encoded as it is built. Once it has all its arguments it may be sent any number of times, by any thread. */
+public final class Request {
+    /** Enough for what is said about one slot. */
+    private static final int USUAL_BYTES = 104;
+
+    private final String command;
+    private final RespWriter words = new RespWriter(USUAL_BYTES);
+    private int count;
+
+    private Request(String command) {
+        this.command = command;
+    }
+
+    /** Without arguments so far. */
+    public static Request of(String command) {
+        return new Request(command).arg(command);
+    }
+
+    /** Appends an argument, in UTF-8. */
+    public Request arg(String text) {
+        return arg(RespWriter.bytes(text));
+    }
+
+    public Request arg(long number) {
+        return arg(Long.toString(number));
+    }
+
+    public Request arg(Buffer bytes) {
+        return arg(bytes.getBytes());
+    }
+
+    public Request arg(byte[] bytes) {
+        words.word(bytes);
+        count++;
+        return this;
+    }
+
+    void writeTo(RespWriter out) {
+        out.begin(count).raw(words.array(), 0, words.length());
+    }
+
+    /** The command's name alone: an argument may be a password. */
+    @Override
+    public String toString() {
+        return command;
+    }
+}

@@ -1,0 +1,93 @@
+package io.slotkeeper.agent.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisBinary;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PipelineIT {
+    private final LocalRedisGroup redis = LocalRedisGroup.start(RedisBinary.find(), 1, UnaryOperator.identity());
+    private final Vertx vertx = Vertx.vertx();
+    private final NodeSockets sockets = new NodeSockets(vertx, Optional.empty(), 10_000);
+
+    @AfterAll
+    void stop() {
+        vertx.close().await();
+        redis.close();
+    }
+
+    @Test
+    void eachOfManyCommandsGetsItsOwnAnswerAlsoAfterAnError() throws TimeoutException {
+        List<String> words = IntStream.range(0, 50_000)
+                .mapToObj(i -> i % 1000 == 0 ? "" : "word " + i)
+                .toList();
+        List<Request> requests = words.stream()
+                .map(word -> word.isEmpty() ? Request.of("NONSENSE") : echo(word))
+                .toList();
+
+        List<NodeReply> replies = talk(node -> node.run(requests));
+
+        assertThat(replies.stream().map(NodeReply::text).toList()).isEqualTo(words);
+        assertThat(replies).filteredOn(NodeReply::isError).hasSize(50);
+    }
+
+    @Test
+    void aCallerThatThrowsCostsTheNextOneNothing() throws TimeoutException {
+        NodeReply second = talk(node -> {
+            // So that both answers come in one chunk.
+            node.run(NodeRequests.of("WAIT", "1", "50"));
+            node.run(List.of(echo("first"))).onComplete(first -> {
+                throw new IllegalStateException("on purpose");
+            });
+            return node.run(echo("second"));
+        });
+
+        assertThat(second.text()).isEqualTo("second");
+    }
+
+    @Test
+    void theOutcomeOfWhatWasSentIsUnknownWhenTheConnectionEnds() {
+        assertThatThrownBy(() -> talk(node -> node.run(List.of(Request.of("QUIT"), echo("late")))))
+                .isInstanceOfSatisfying(
+                        NodeLostException.class, lost -> assertThat(lost.sent()).isTrue());
+    }
+
+    @Test
+    void anAnswerTooManyEndsTheConnectionAndNothingIsSentAfterwards() {
+        assertThatThrownBy(() -> talk(node -> {
+                    Promise<Void> ended = Promise.promise();
+                    node.onEnd(ended::complete);
+                    node.run(NodeRequests.of("SUBSCRIBE", "one", "two"));
+                    return ended.future().compose(over -> node.run(echo("late")));
+                }))
+                .isInstanceOfSatisfying(
+                        NodeLostException.class, lost -> assertThat(lost.sent()).isFalse());
+    }
+
+    private static Request echo(String word) {
+        return NodeRequests.of("ECHO", word);
+    }
+
+    private <T> T talk(Function<Pipeline, Future<T>> conversation) throws TimeoutException {
+        RedisAddress address = RedisAddress.tcp("127.0.0.1", redis.server(0).port());
+        return sockets.connect(address)
+                .compose(socket -> conversation.apply(new Pipeline(socket, address)))
+                .await(30, TimeUnit.SECONDS);
+    }
+}
