@@ -29,9 +29,6 @@ final class KeyPump {
     private static final byte[] FOR_EVER = {'0'};
     private static final byte[] LINE_BREAK = {'\r', '\n'};
 
-    /** About so many bytes are on their way at most. */
-    private static final long MOST_BYTES = 512 * 1024;
-
     /** The target adds its clock to a lifetime, and makes no key, without an error, when the sum overflows. */
     private static final long LONGEST_LIFETIME_MILLIS = Long.MAX_VALUE / 2;
 
@@ -116,16 +113,12 @@ final class KeyPump {
 
     /** Takes and sends keys, as many as may be on their way. */
     void goOn() {
-        long mostBytes = MOST_BYTES * pace.keys() / CopyPace.MOST_KEYS;
-        long most = Math.max(1, Math.min(pace.keys(), (long) (mostBytes / usualBytes)));
-        long room = most - dumped.size() - open;
-        // One part for each node, which serves its clients in between. Smaller ones cost more in calls than in keys.
-        long part = Math.max(1, most / 2);
-        if (over || question.isPresent() || room < part) {
+        int part = pace.nextPart(dumped.size() + open, usualBytes);
+        if (over || question.isPresent() || part == 0) {
             return;
         }
         RespWriter out = toSource.clear();
-        for (long i = part; i > 0; i--) {
+        for (int i = part; i > 0; i--) {
             Optional<byte[]> key = next.get();
             if (key.isEmpty()) {
                 break;

@@ -50,7 +50,7 @@ public final class SlotCopy {
     private final NodeSockets sockets;
     private final ChangeFollower follower;
     private final Changes changes = new Changes();
-    private final CopyPace pace = new CopyPace();
+    private final CopyPace pace;
     private boolean resting;
     private Optional<SideChanges> sideChanges = Optional.empty();
     private Optional<TargetMemory> memory = Optional.empty();
@@ -86,6 +86,9 @@ public final class SlotCopy {
         this.options = options;
         this.node = node;
         this.order = order;
+        this.pace = new CopyPace(
+                order.target().host().equals(options.announced().host()),
+                Runtime.getRuntime().availableProcessors());
         this.sockets = new NodeSockets(vertx, options.tls());
         this.follower = new ChangeFollower(
                 vertx, node, () -> sockets.connect(options.redis()), options.credentials(), changes, this::fail);

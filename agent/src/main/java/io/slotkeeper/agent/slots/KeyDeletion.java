@@ -7,21 +7,19 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Deletes the keys of slots that the node imports, a few at a time, so that it serves its clients in between. Steps follow each other without a
  * future around the rest: there may be very many. All on the agent's event loop.
  */
 final class KeyDeletion {
-    /** Clients wait for about a millisecond. */
-    private static final int KEYS_AT_ONCE = 256;
+    /** Clients wait for a third of a millisecond, and the replicas take twice that. */
+    private static final int KEYS_AT_ONCE = 96;
 
     /** Names pass through the agent's small heap, and nobody knows how long they are before the first have come. */
     private static final int FIRST_KEYS = 16;
@@ -51,7 +49,7 @@ final class KeyDeletion {
 
     /** Deletes keys that are listed slot by slot. */
     interface Eraser {
-        Future<?> erase(List<List<Buffer>> slots);
+        Future<?> erase(List<List<NodeReply>> slots);
     }
 
     private KeyDeletion(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
@@ -101,12 +99,16 @@ final class KeyDeletion {
     }
 
     private Future<?> erase(List<NodeReply> lists) {
-        List<List<Buffer>> slots = lists.stream()
-                .map(SlotCommands::names)
-                .filter(names -> !names.isEmpty())
-                .toList();
-        int longest =
-                slots.stream().flatMap(List::stream).mapToInt(Buffer::length).reduce(1, Math::max);
+        List<List<NodeReply>> slots = new ArrayList<>();
+        int longest = 1;
+        for (NodeReply list : lists) {
+            for (NodeReply name : list.elements()) {
+                longest = Math.max(longest, name.bytes().length);
+            }
+            if (list.size() > 0) {
+                slots.add(list.elements());
+            }
+        }
         keysAtOnce = Math.min(KEYS_AT_ONCE, 1 + BYTES_AT_ONCE / longest);
         return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
     }
@@ -115,21 +117,25 @@ final class KeyDeletion {
      * Deletes the keys of each slot at once. A node that imports a slot refuses that when it misses one of them, and it takes a key for
      * missing that has expired and is still there: then they are deleted one by one.
      */
-    private static Future<?> unlink(NodeCommands node, List<List<Buffer>> slots) {
-        return node.run(slots.stream().flatMap(KeyDeletion::unlinking).toList()).compose(replies -> {
-            List<Request> singly = IntStream.range(0, slots.size())
-                    .filter(i -> replies.get(2 * i + 1).isError())
-                    .boxed()
-                    .flatMap(i -> slots.get(i).stream())
-                    .flatMap(name -> unlinking(List.of(name)))
-                    .toList();
+    private static Future<?> unlink(NodeCommands node, List<List<NodeReply>> slots) {
+        List<Request> together = new ArrayList<>();
+        slots.forEach(names -> together.addAll(unlinking(names)));
+        return node.run(together).compose(replies -> {
+            List<Request> singly = new ArrayList<>();
+            for (int i = 0; i < slots.size(); i++) {
+                if (replies.get(2 * i + 1).isError()) {
+                    slots.get(i).forEach(name -> singly.addAll(unlinking(List.of(name))));
+                }
+            }
             return singly.isEmpty() ? Future.succeededFuture() : node.run(singly);
         });
     }
 
-    static Stream<Request> unlinking(List<Buffer> names) {
+    static List<Request> unlinking(List<NodeReply> names) {
         Request unlink = Request.of("UNLINK");
-        names.forEach(unlink::arg);
-        return Stream.of(ASKING, unlink);
+        for (NodeReply name : names) {
+            unlink.arg(name.bytes());
+        }
+        return List.of(ASKING, unlink);
     }
 }

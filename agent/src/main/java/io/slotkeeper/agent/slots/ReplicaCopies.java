@@ -13,7 +13,6 @@ import io.slotkeeper.agent.slots.KeyDeletion.Holding;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -123,15 +122,15 @@ final class ReplicaCopies {
                 .onComplete(ended -> replica.close());
     }
 
-    private Future<?> makeAndUnlink(List<List<Buffer>> slots, long linked) {
+    private Future<?> makeAndUnlink(List<List<NodeReply>> slots, long linked) {
         List<Request> requests = new ArrayList<>();
         slots.stream().flatMap(List::stream).forEach(name -> {
             requests.add(Request.of("RESTORE-ASKING")
-                    .arg(name)
+                    .arg(name.bytes())
                     .arg(LIFETIME_MILLIS)
                     .arg(EMPTY)
                     .arg("REPLACE"));
-            KeyDeletion.unlinking(List.of(name)).forEach(requests::add);
+            requests.addAll(KeyDeletion.unlinking(List.of(name)));
         });
         // Else the replica would name the same keys again.
         requests.add(NodeRequests.of("WAIT", Long.toString(linked), "100"));

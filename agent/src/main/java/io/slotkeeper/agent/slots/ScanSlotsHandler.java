@@ -41,7 +41,10 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
                     + "end "
                     + "return {sum, most}";
 
-    /** Keys that are weighed without a pause. */
+    /** Small slots are weighed together up to so many keys, which take the node half a millisecond. */
+    private static final int KEYS_AT_ONCE = 64;
+
+    /** Keys of one slot that are weighed without a pause. */
     private static final int CHUNK = 500;
     /** Nobody can ask for the next keys of a slot: so many names are one answer of some megabytes. */
     private static final int MOST_KEYS_PER_SLOT = 20_000;
@@ -124,7 +127,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         private void weighSlots() {
             List<Counted> some = new ArrayList<>();
             for (long sum = 0;
-                    !small.isEmpty() && sum <= CHUNK;
+                    !small.isEmpty() && sum <= KEYS_AT_ONCE;
                     sum += some.get(some.size() - 1).keys()) {
                 some.add(small.remove());
             }

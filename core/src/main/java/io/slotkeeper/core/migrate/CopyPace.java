@@ -14,7 +14,12 @@ import java.util.OptionalLong;
  * an answer later than is tolerated     half as many, down to {@link #FEWEST_KEYS}, and none for as long as it was too late
  * </pre>
  *
- * So a copy never stands still, however busy the nodes are. Reads no clock and does no I/O; belongs to one copy.
+ * So a copy never stands still, however busy the nodes are.
+ *
+ * <p>The keys go in two parts, one for each node. That keeps source, agent, target and its replica at work together, and where they are
+ * <em>crowded</em> on one host it leaves clients no processor: there one small part goes at a time.
+ *
+ * <p>Reads no clock and does no I/O; belongs to one copy.
  */
 public final class CopyPace {
 
@@ -24,10 +29,20 @@ public final class CopyPace {
     static final int FEWEST_KEYS = 16;
     static final long LONGEST_REST_NANOS = 4_000_000;
 
+    /** Nobody works on so many for more than some 0.2 ms. */
+    private static final int CROWDED_KEYS = 12;
+
+    /** About so many bytes are on their way at most. */
+    private static final long MOST_BYTES = 512 * 1024;
+
+    /** Source, agent, target and its replica. */
+    private static final int PROCESSES = 4;
+
     private static final int FIRST_KEYS = 4;
     private static final int MORE_KEYS = 4;
 
     private final Map<Side, Long> quickestNanos = new EnumMap<>(Side.class);
+    private final boolean crowded;
     private long toleratedNanos = Long.MAX_VALUE;
     private int tried = FIRST_KEYS;
     private int keys = MOST_KEYS;
@@ -37,6 +52,16 @@ public final class CopyPace {
     public enum Side {
         SOURCE,
         TARGET
+    }
+
+    /**
+     * Gives way to nobody yet.
+     *
+     * @param oneHost whether source and target have the same address
+     * @param processors of the source's host
+     */
+    public CopyPace(boolean oneHost, int processors) {
+        this.crowded = oneHost && processors < PROCESSES;
     }
 
     /** From now on the copy gives way when clients wait for longer. */
@@ -70,6 +95,21 @@ public final class CopyPace {
     /** How many keys may be on their way. */
     public int keys() {
         return Math.min(tried, keys);
+    }
+
+    /**
+     * How many keys to take now; 0 until there is room for a whole part, since smaller ones cost more in calls than in keys.
+     *
+     * @param usualBytes of a key with its value
+     */
+    public int nextPart(long onTheirWay, double usualBytes) {
+        long bytes = MOST_BYTES / MOST_KEYS * keys();
+        int most = Math.max(1, Math.min(keys(), (int) (bytes / usualBytes)));
+        int part = Math.max(1, most / 2);
+        if (crowded && toleratedNanos != Long.MAX_VALUE) {
+            return onTheirWay == 0 ? Math.min(CROWDED_KEYS, part) : 0;
+        }
+        return most - onTheirWay >= part ? part : 0;
     }
 
     /** For how much longer no key is to be taken; 0 when some may. */
