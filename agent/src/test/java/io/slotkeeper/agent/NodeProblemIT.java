@@ -31,6 +31,8 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.HostAndPort;
 
@@ -191,14 +193,14 @@ class NodeProblemIT {
                 text.replaceAll("redis_version:\\d\\.", "redis_version:5."), StandardCharsets.ISO_8859_1.name());
     }
 
-    @Test
-    void anotherKindOfServerIsTold() {
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 400 Bad\r\n\r\n", ""})
+    void anotherKindOfServerIsTold(String answer) {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
             int port = FreePorts.reserve();
             AgentHarness.get(harness.vertx
                     .createNetServer()
-                    .connectHandler(
-                            socket -> socket.handler(request -> socket.end(Buffer.buffer("HTTP/1.1 400 Bad\r\n\r\n"))))
+                    .connectHandler(socket -> socket.handler(request -> socket.end(Buffer.buffer(answer))))
                     .listen(port, "127.0.0.1"));
             harness.startAgent(AgentOptions.of("x", RedisAddress.parse("127.0.0.1:" + port)));
             harness.await(0, report -> report.problem() == NodeProblem.NOT_REDIS);

@@ -178,6 +178,7 @@ public final class SlotCopy {
     public Future<Boolean> finish(SlotOrder.CopySlots now, long offset) {
         allowed = Long.MAX_VALUE;
         untilOffset = offset;
+        pace.hurry();
         confirmed = false;
         return sideChanges
                 // The connection of a copy that has ended answers nothing.

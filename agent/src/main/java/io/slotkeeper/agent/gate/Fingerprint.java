@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.gate;
 
-import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 
 /**
  * What tells serialized values apart: their type, length and checksum, which is their last eight bytes.
@@ -23,15 +23,13 @@ record Fingerprint(int type, long length, int format, long checksum) {
     /** Format and checksum. */
     static final int FOOTER = 2 + CHECKSUM;
 
-    static Fingerprint of(Buffer payload) {
-        if (payload.length() < FOOTER) {
+    static Fingerprint of(byte[] payload) {
+        if (payload.length < FOOTER) {
             return NONE;
         }
+        ByteBuffer footer = ByteBuffer.wrap(payload, payload.length - FOOTER, FOOTER);
         return new Fingerprint(
-                payload.getByte(0) & 0xff,
-                payload.length(),
-                payload.getUnsignedShort(payload.length() - FOOTER),
-                payload.getLong(payload.length() - CHECKSUM));
+                payload[0] & 0xff, payload.length, Short.toUnsignedInt(footer.getShort()), footer.getLong());
     }
 
     /** Whether both stand for the same value; of values without an order only the length can tell. */

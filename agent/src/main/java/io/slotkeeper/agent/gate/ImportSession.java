@@ -242,7 +242,7 @@ final class ImportSession {
                         return Future.succeededFuture(
                                 dump.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
                     }
-                    Fingerprint here = Fingerprint.of(Buffer.buffer(dump.bytes()));
+                    Fingerprint here = Fingerprint.of(dump.bytes());
                     if (here.sameValue(command.print())
                             || known.filter(copy -> !copy.acknowledged() || here.sameValue(copy.print()))
                                     .isPresent()) {

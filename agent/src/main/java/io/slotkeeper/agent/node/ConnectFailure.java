@@ -43,6 +43,10 @@ public enum ConnectFailure {
             if (unixSocket && cause instanceof IOException && text.contains("no such file")) {
                 return REFUSED;
             }
+            if (cause instanceof NodeLostException && cause.getCause() == null) {
+                // It has read the PING and hung up, as a proxy does with nobody behind it.
+                return GARBAGE;
+            }
             // A process that dies ends the connection in the middle of the handshake.
             boolean ended = text.contains("closed") || text.contains("reset");
             if (cause instanceof ProtocolException || (cause instanceof SSLException && !ended)) {

@@ -2,8 +2,10 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.core.resp.RespWriter;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.net.ProtocolException;
@@ -24,6 +26,8 @@ final class Pipeline implements NodeCommands {
     /** Whoever gets it makes a copy, and a full heap ends the agent. */
     private static final long LONGEST_TEXT = Runtime.getRuntime().maxMemory() / 3;
 
+    private final Thread eventLoop = Thread.currentThread();
+    private final Context context = Vertx.currentContext();
     private final NetSocket socket;
     private final RedisAddress address;
     private final ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, this::answered);
@@ -48,6 +52,11 @@ final class Pipeline implements NodeCommands {
 
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
+        if (!Thread.currentThread().equals(eventLoop)) {
+            // Else commands could leave in another order than they wait in, and get each other's answers.
+            return Future.future(
+                    replies -> context.runOnContext(there -> run(requests).onComplete(replies)));
+        }
         if (over) {
             return Future.failedFuture(NodeLostException.unconnected(address));
         }
@@ -58,13 +67,22 @@ final class Pipeline implements NodeCommands {
         unanswered.add(batch);
         RespWriter out = new RespWriter();
         for (Request request : requests) {
-            if (out.length() >= WRITE_BYTES) {
-                write(out);
-            }
-            request.writeTo(out);
+            append(request, out);
         }
         write(out);
         return batch.promise.future();
+    }
+
+    /** Piece by piece: the names of a command's keys may take megabytes. */
+    private void append(Request request, RespWriter out) {
+        RespWriter words = request.words();
+        out.begin(request.size());
+        for (int from = 0; from < words.length(); from += WRITE_BYTES) {
+            if (out.length() >= WRITE_BYTES) {
+                write(out);
+            }
+            out.raw(words.array(), from, Math.min(WRITE_BYTES, words.length() - from));
+        }
     }
 
     /** Whatever fails a write ends the connection too. */

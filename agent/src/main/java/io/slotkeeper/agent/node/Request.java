@@ -40,8 +40,14 @@ public final class Request {
         return this;
     }
 
-    void writeTo(RespWriter out) {
-        out.begin(count).raw(words.array(), 0, words.length());
+    /** Number of its words. */
+    int size() {
+        return count;
+    }
+
+    /** Its words as they are sent. */
+    RespWriter words() {
+        return words;
     }
 
     /** The command's name alone: an argument may be a password. */

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.bus.RedisPing;
+import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
@@ -10,7 +11,6 @@ import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -55,10 +55,8 @@ public final class Visitor {
                 .otherwise(Presence.NOBODY);
     }
 
-    private static Future<Presence> askName(SideConnection connection, Endpoint node) {
-        return connection
-                .run(List.of(NodeRequests.of("CLUSTER", "MYID")))
-                .timeout(LOGIN_MILLIS, TimeUnit.MILLISECONDS)
+    private Future<Presence> askName(SideConnection connection, Endpoint node) {
+        return TimeLimit.within(vertx, LOGIN_MILLIS, connection.run(List.of(NodeRequests.of("CLUSTER", "MYID"))))
                 .map(replies -> replies.get(0).isError()
                         ? Presence.ofRefusal("-" + replies.get(0).error())
                         : Presence.of(node.id(), replies.get(0).text()))

@@ -66,14 +66,17 @@ final class BigKeyMover {
             return move(big, 0);
         }
         List<Buffer> some = keys.subList(from, Math.min(keys.size(), from + WEIGHED_AT_ONCE));
-        return node.run(some.stream().map(ScanSlotsHandler::usage).toList()).compose(replies -> {
-            for (int i = 0; i < some.size(); i++) {
-                if (replies.get(i).number() > order.limits().bigKeyBytes()) {
-                    big.add(new Big(some.get(i), replies.get(i).number()));
-                }
-            }
-            return weigh(keys, from + some.size(), big);
-        });
+        return node.run(some.stream()
+                        .map(key -> ScanSlotsHandler.usage(key.getBytes()))
+                        .toList())
+                .compose(replies -> {
+                    for (int i = 0; i < some.size(); i++) {
+                        if (replies.get(i).number() > order.limits().bigKeyBytes()) {
+                            big.add(new Big(some.get(i), replies.get(i).number()));
+                        }
+                    }
+                    return weigh(keys, from + some.size(), big);
+                });
     }
 
     private Future<String> move(List<Big> big, int index) {

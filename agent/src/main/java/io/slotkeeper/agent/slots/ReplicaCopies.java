@@ -10,6 +10,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyDeletion.Holding;
+import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,9 +84,7 @@ final class ReplicaCopies {
         SideConnection connection = new SideConnection(vertx, options, address);
         List<Request> questions = new ArrayList<>(SlotCommands.count(slots));
         questions.add(NodeRequests.INFO_REPLICATION);
-        return connection
-                .run(questions)
-                .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+        return TimeLimit.within(vertx, ANSWER_MILLIS, connection.run(questions))
                 .map(replies -> Optional.of(new Found(address, Holding.of(slots, replies), own.onlineReplicas()))
                         .filter(found -> !found.slots().isEmpty() && follows(replies.get(slots.size()), own)))
                 .otherwise(Optional.empty())
@@ -107,7 +105,7 @@ final class ReplicaCopies {
      */
     Future<Boolean> delete(Found found, long untilNanos) {
         SideConnection replica = new SideConnection(vertx, options, found.replica());
-        NodeCommands lister = lists -> replica.run(lists).timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+        NodeCommands lister = lists -> TimeLimit.within(vertx, ANSWER_MILLIS, replica.run(lists));
         return KeyDeletion.run(lister, names -> makeAndUnlink(names, found.linked()), found.slots(), untilNanos)
                 .map(true)
                 .recover(e -> {

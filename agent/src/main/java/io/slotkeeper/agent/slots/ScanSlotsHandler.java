@@ -44,7 +44,10 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     /** Small slots are weighed together up to so many keys, which take the node half a millisecond. */
     private static final int KEYS_AT_ONCE = 64;
 
-    /** Keys of one slot that are weighed without a pause. */
+    /** A scan that takes longer goes on by whole chunks: somebody waits for it, and not for ever. */
+    private static final long GENTLE_NANOS = 500_000_000;
+
+    /** Keys that are weighed without a pause. */
     private static final int CHUNK = 500;
     /** Nobody can ask for the next keys of a slot: so many names are one answer of some megabytes. */
     private static final int MOST_KEYS_PER_SLOT = 20_000;
@@ -63,7 +66,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     private record Counted(int slot, long keys) {}
 
     /** Keys of one slot. */
-    private record Part(int slot, List<Buffer> keys) {}
+    private record Part(int slot, List<byte[]> keys) {}
 
     @Override
     public Future<Outcome> handle(SlotOrder.ScanSlots order, Permit permit) {
@@ -76,6 +79,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     /** One look at some slots. Steps follow each other without a future around the rest: there may be very many. */
     private final class Scan {
         private final long bigKeyBytes;
+        private final long begunNanos = System.nanoTime();
         private final Promise<Outcome> end = Promise.promise();
         /** Slots that are weighed at the node, without a word about their keys. */
         private final Deque<Counted> small = new ArrayDeque<>();
@@ -125,9 +129,10 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         }
 
         private void weighSlots() {
+            int most = System.nanoTime() - begunNanos < GENTLE_NANOS ? KEYS_AT_ONCE : CHUNK;
             List<Counted> some = new ArrayList<>();
             for (long sum = 0;
-                    !small.isEmpty() && sum <= KEYS_AT_ONCE;
+                    !small.isEmpty() && sum <= most;
                     sum += some.get(some.size() - 1).keys()) {
                 some.add(small.remove());
             }
@@ -160,7 +165,8 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
 
         private void list(Counted slot, int most) {
             ask(List.of(SlotCommands.keys(slot.slot(), most)), replies -> {
-                List<Buffer> names = SlotCommands.names(replies.get(0));
+                List<byte[]> names =
+                        replies.get(0).elements().stream().map(NodeReply::bytes).toList();
                 for (int from = 0; from < names.size(); from += CHUNK) {
                     listed.add(new Part(slot.slot(), names.subList(from, Math.min(names.size(), from + CHUNK))));
                 }
@@ -209,7 +215,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     }
 
     /** {@code MEMORY USAGE}, which looks at a few elements of a collection. */
-    static Request usage(Buffer key) {
+    static Request usage(byte[] key) {
         return Request.of("MEMORY").arg("USAGE").arg(key);
     }
 }

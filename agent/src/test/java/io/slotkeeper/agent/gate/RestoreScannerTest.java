@@ -90,7 +90,7 @@ class RestoreScannerTest {
         List<RestoreCommand> found = new ArrayList<>();
         new RestoreScanner(found::add).scan(stream);
         assertThat(found).singleElement().satisfies(command -> assertThat(command.print())
-                .isEqualTo(Fingerprint.of(Buffer.buffer(PAYLOAD))));
+                .isEqualTo(Fingerprint.of(PAYLOAD)));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,29 @@ class PipelineIT {
 
         assertThat(replies.stream().map(NodeReply::text).toList()).isEqualTo(words);
         assertThat(replies).filteredOn(NodeReply::isError).hasSize(50);
+    }
+
+    @Test
+    void aLargeCommandArrivesWhole() throws TimeoutException {
+        String large = IntStream.range(0, 200_000).mapToObj(Integer::toString).collect(Collectors.joining());
+
+        assertThat(talk(node -> node.run(List.of(echo("before"), echo(large), echo("after")))))
+                .map(NodeReply::text)
+                .containsExactly("before", large, "after");
+    }
+
+    @Test
+    void callersOnOtherThreadsGetTheirOwnAnswers() throws TimeoutException {
+        Pipeline node = talk(Future::succeededFuture);
+        List<String> words =
+                IntStream.range(0, 5000).mapToObj(Integer::toString).toList();
+
+        List<Future<String>> echoes = words.parallelStream()
+                .map(word -> node.run(echo(word)).map(NodeReply::text))
+                .toList();
+
+        assertThat(Future.all(echoes).await(30, TimeUnit.SECONDS).<String>list())
+                .isEqualTo(words);
     }
 
     @Test

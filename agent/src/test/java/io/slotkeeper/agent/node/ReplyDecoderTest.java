@@ -48,8 +48,8 @@ class ReplyDecoderTest {
             throws ProtocolException {
         Request request = Request.of("DEL");
         words.forEach(request::arg);
-        RespWriter out = new RespWriter();
-        request.writeTo(out);
+        RespWriter out =
+                new RespWriter().begin(request.size()).raw(request.words().toArray());
 
         List<NodeReply> read = decode(out.toArray(), chunk);
 

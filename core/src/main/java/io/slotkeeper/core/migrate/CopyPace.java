@@ -58,7 +58,7 @@ public final class CopyPace {
      * Gives way to nobody yet.
      *
      * @param oneHost whether source and target have the same address
-     * @param processors of the source's host
+     * @param processors that the source's agent may use
      */
     public CopyPace(boolean oneHost, int processors) {
         this.crowded = oneHost && processors < PROCESSES;
