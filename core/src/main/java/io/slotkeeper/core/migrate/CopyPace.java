@@ -29,8 +29,8 @@ public final class CopyPace {
     static final int FEWEST_KEYS = 16;
     static final long LONGEST_REST_NANOS = 4_000_000;
 
-    /** Nobody works on so many for more than some 0.2 ms. */
-    private static final int CROWDED_KEYS = 12;
+    /** Each process works on so many for some 0.2 ms. Fewer cost about as much speed as they spare clients. */
+    private static final int CROWDED_KEYS = 16;
 
     /** About so many bytes are on their way at most. */
     private static final long MOST_BYTES = 512 * 1024;

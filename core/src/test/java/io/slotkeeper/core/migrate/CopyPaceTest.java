@@ -34,7 +34,7 @@ class CopyPaceTest {
             false, 2,  0, 9000000,  1
             false, 2,  1, 9000000,  0
             true,  4, 32,     100, 32
-            true,  3,  0,     100, 12
+            true,  3,  0,     100, 16
             true,  3,  1,     100,  0
             true,  3,  0, 9000000,  1
             """)
