@@ -52,9 +52,9 @@ class PipelineIT {
     void aLargeCommandArrivesWhole() throws TimeoutException {
         String large = IntStream.range(0, 200_000).mapToObj(Integer::toString).collect(Collectors.joining());
 
-        assertThat(talk(node -> node.run(List.of(echo("before"), echo(large), echo("after")))))
-                .map(NodeReply::text)
-                .containsExactly("before", large, "after");
+        List<NodeReply> replies = talk(node -> node.run(List.of(echo("before"), echo(large), echo("after"))));
+
+        assertThat(replies).map(NodeReply::text).containsExactly("before", large, "after");
     }
 
     @Test
