@@ -30,12 +30,24 @@ final class Pipeline implements NodeCommands {
     private final Context context = Vertx.currentContext();
     private final NetSocket socket;
     private final RedisAddress address;
-    private final ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, this::answered);
+    private final ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, this::keptBytes, this::answered);
     private final Deque<Batch> unanswered = new ArrayDeque<>();
     private Runnable ended = () -> {};
     private boolean over;
 
-    private record Batch(int size, List<NodeReply> replies, Promise<List<NodeReply>> promise) {}
+    /** Commands that were sent together. */
+    private static final class Batch {
+        /** For each, see {@link Request#keeping}. */
+        final long[] keptBytes;
+
+        final List<NodeReply> replies;
+        final Promise<List<NodeReply>> promise = Promise.promise();
+
+        Batch(int size) {
+            keptBytes = new long[size];
+            replies = new ArrayList<>(size);
+        }
+    }
 
     Pipeline(NetSocket socket, RedisAddress address) {
         this.socket = socket;
@@ -63,10 +75,12 @@ final class Pipeline implements NodeCommands {
         if (requests.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        Batch batch = new Batch(requests.size(), new ArrayList<>(requests.size()), Promise.promise());
+        Batch batch = new Batch(requests.size());
         unanswered.add(batch);
         RespWriter out = new RespWriter();
+        int index = 0;
         for (Request request : requests) {
+            batch.keptBytes[index++] = request.keptBytes();
             append(request, out);
         }
         write(out);
@@ -101,6 +115,11 @@ final class Pipeline implements NodeCommands {
         }
     }
 
+    private long keptBytes() {
+        Batch batch = unanswered.peek();
+        return batch == null ? 0 : batch.keptBytes[batch.replies.size()];
+    }
+
     private void answered(NodeReply reply) {
         Batch batch = unanswered.peek();
         if (batch == null) {
@@ -108,7 +127,7 @@ final class Pipeline implements NodeCommands {
             return;
         }
         batch.replies.add(reply);
-        if (batch.replies.size() == batch.size) {
+        if (batch.replies.size() == batch.keptBytes.length) {
             complete(unanswered.remove(), null);
         }
     }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Reads the answers of one connection, in version 2 of the protocol, from chunks of any size. For one thread. */
 final class ReplyDecoder {
@@ -18,6 +19,7 @@ final class ReplyDecoder {
     private static final byte[] NO_TEXT = {};
 
     private final long longestText;
+    private final LongSupplier keptBytes;
     private final Consumer<NodeReply> replies;
 
     /** The innermost one first. */
@@ -30,13 +32,32 @@ final class ReplyDecoder {
     /** Bytes of the text, and of the line break after it, that are still to come. */
     private int textLeft;
 
-    private record OpenArray(long size, List<NodeReply> elements) {}
+    private static final class OpenArray {
+        final List<NodeReply> elements = new ArrayList<>();
+        long missing;
+        long room;
+
+        OpenArray(long size, long keptBytes) {
+            missing = size;
+            room = keptBytes;
+        }
+
+        void add(NodeReply element) {
+            missing--;
+            if (room > 0) {
+                room -= element.bytes().length;
+                elements.add(element);
+            }
+        }
+    }
 
     /**
      * @param longestText in bytes; room for a text is taken before it comes
+     * @param keptBytes of the answer that is coming, see {@link Request#keeping}
      * @param replies gets each answer when it is whole
      */
-    ReplyDecoder(long longestText, Consumer<NodeReply> replies) {
+    ReplyDecoder(long longestText, LongSupplier keptBytes, Consumer<NodeReply> replies) {
+        this.keptBytes = keptBytes;
         this.longestText = Math.min(longestText, Integer.MAX_VALUE - LINE_BREAK);
         this.replies = replies;
     }
@@ -141,7 +162,7 @@ final class ReplyDecoder {
 
     private void beginArray(long size) {
         if (size > 0) {
-            arrays.push(new OpenArray(size, new ArrayList<>()));
+            arrays.push(new OpenArray(size, keptBytes.getAsLong()));
         } else {
             ended(size < 0 ? NodeReply.NIL : NodeReply.of(List.of()));
         }
@@ -150,8 +171,8 @@ final class ReplyDecoder {
     private void ended(NodeReply element) {
         NodeReply reply = element;
         for (OpenArray array = arrays.peek(); array != null; array = arrays.peek()) {
-            array.elements.add(reply);
-            if (array.elements.size() < array.size) {
+            array.add(reply);
+            if (array.missing > 0) {
                 return;
             }
             reply = NodeReply.of(arrays.pop().elements);

@@ -11,6 +11,7 @@ public final class Request {
     private final String command;
     private final RespWriter words = new RespWriter(USUAL_BYTES);
     private int count;
+    private long keptBytes = Long.MAX_VALUE;
 
     private Request(String command) {
         this.command = command;
@@ -38,6 +39,16 @@ public final class Request {
         words.word(bytes);
         count++;
         return this;
+    }
+
+    /** For a list of which the beginning will do: texts that follow so many bytes of others are dropped as they come. */
+    public Request keeping(long bytes) {
+        keptBytes = bytes;
+        return this;
+    }
+
+    long keptBytes() {
+        return keptBytes;
     }
 
     /** Number of its words. */

@@ -151,9 +151,9 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
             });
         }
 
-        /** A few first, since the agent has no room for many long names. */
+        /** A few first, so that the node does not write out long names for which the agent has no room. */
         private void sample(Counted slot) {
-            node.run(SlotCommands.keys(slot.slot(), SAMPLE))
+            node.run(SlotCommands.keys(slot.slot(), SAMPLE).keeping(MOST_NAME_BYTES))
                     .onSuccess(reply -> {
                         int longest = SlotCommands.names(reply).stream()
                                 .mapToInt(Buffer::length)
@@ -164,7 +164,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         }
 
         private void list(Counted slot, int most) {
-            ask(List.of(SlotCommands.keys(slot.slot(), most)), replies -> {
+            ask(List.of(SlotCommands.keys(slot.slot(), most).keeping(MOST_NAME_BYTES)), replies -> {
                 List<byte[]> names =
                         replies.get(0).elements().stream().map(NodeReply::bytes).toList();
                 for (int from = 0; from < names.size(); from += CHUNK) {

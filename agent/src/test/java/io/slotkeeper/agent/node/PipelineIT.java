@@ -58,6 +58,16 @@ class PipelineIT {
     }
 
     @Test
+    void onlyTheListThatMayBeCutIsCut() throws TimeoutException {
+        List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
+        List<Request> lists = List.of(NodeRequests.of("EVAL", script).keeping(3), NodeRequests.of("EVAL", script));
+
+        List<NodeReply> replies = talk(node -> node.run(lists));
+
+        assertThat(replies).map(NodeReply::size).containsExactly(2, 3);
+    }
+
+    @Test
     void callersOnOtherThreadsGetTheirOwnAnswers() throws TimeoutException {
         Pipeline node = talk(Future::succeededFuture);
         List<String> words =

@@ -151,39 +151,42 @@ class MovingKeysIT {
         try (RedisProbe source = primary(cluster, from);
                 RedisProbe target = primary(cluster, to)) {
             long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
-            forMany(source, fill, many);
+            forMany(source, fill, many, 10_000);
             await(cluster, move(cluster, Integer.toString(SLOT), to, ""), "done");
             assertThat(target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(others + many);
             assertThat(source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(0L);
-            forMany(target, empty, many);
+            forMany(target, empty, many, 10_000);
         }
     }
 
-    /** Together they are more than an agent's heap; nothing here would start one again that has ended. */
+    /** Together they are more than an agent's heap, and short ones are listed first; nothing here would start an agent again that has ended. */
     @Test
     void keysWithVeryLongNamesMove(SystemCluster cluster) {
         String to = other(cluster);
-        String each = "for i = 1, 1000 do local name = KEYS[1] .. i .. string.rep('n', 60000); %s end";
+        String each = "local long = string.rep('n', 60000) for i = ARGV[1], ARGV[2] do"
+                + " local name = KEYS[1] .. (1000 + i) .. ((i < 100 or i >= 1100) and '' or long); %s end";
         try (RedisProbe source = primary(cluster, owner(cluster));
                 RedisProbe target = primary(cluster, to)) {
             long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
-            source.command("EVAL", each.formatted("redis.call('SET', name, i)"), "1", key(""));
+            forMany(source, each.formatted("redis.call('SET', name, i)"), 1200, 100);
+            cluster.awaitReplicated(owner(cluster));
             await(cluster, move(cluster, Integer.toString(SLOT), to, ""), "done");
             assertThat(target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
-                    .isEqualTo(others + 1000);
+                    .isEqualTo(others + 1200);
             assertThat(source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(0L);
-            target.command("EVAL", each.formatted("redis.call('DEL', name)"), "1", key(""));
+            forMany(target, each.formatted("redis.call('DEL', name)"), 1200, 100);
         }
         assertThat(cluster.agents().names())
                 .allMatch(name -> cluster.agent(name).isAlive());
     }
 
-    private static void forMany(RedisProbe node, String script, int many) {
-        for (int i = 0; i < many; i += 10_000) {
-            node.command("EVAL", script, "1", key(""), Integer.toString(i), Integer.toString(i + 9_999));
+    /** In steps, each of which a busy machine ends within the time that a probe waits. */
+    private static void forMany(RedisProbe node, String script, int many, int step) {
+        for (int i = 0; i < many; i += step) {
+            node.command("EVAL", script, "1", key(""), Integer.toString(i), Integer.toString(i + step - 1));
         }
     }
 
