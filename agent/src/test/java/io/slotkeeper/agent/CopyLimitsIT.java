@@ -6,10 +6,6 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -30,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Copies of slots meet servers that have no memory or no time for them. */
 class CopyLimitsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299");
+    private static final CopyOrders COPY = CopyOrders.of(SLOTS);
     private static final String TAG = IntStream.range(0, 100_000)
             .mapToObj(i -> "{" + i + "}")
             .filter(tag -> SLOTS.contains(KeySlot.of(tag.getBytes(StandardCharsets.US_ASCII))))
@@ -56,7 +53,7 @@ class CopyLimitsIT {
             long limit = figure(target, "memory", "used_memory") + (8 << 20);
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command("CONFIG", "SET", "maxmemory", Long.toString(limit));
-            prepare(harness);
+            COPY.prepare(harness);
             assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures().get(SlotOrder.CountKeys.MEMORY_LEFT))
                     .isBetween(1L << 20, 8L << 20);
 
@@ -67,11 +64,10 @@ class CopyLimitsIT {
             assertThat(figure(target, "memory", "used_memory")).isLessThan(limit);
 
             target.command("CONFIG", "SET", "maxmemory", "0");
-            harness.done(0, copy(harness, CopyStep.STOP));
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
             harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 10_000));
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS);
         }
     }
@@ -86,14 +82,12 @@ class CopyLimitsIT {
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command(
                     "CONFIG", "SET", "maxmemory", Long.toString(figure(target, "memory", "used_memory") + (8 << 20)));
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
 
             source.command("SET", TAG + "big", noise(5 << 20));
 
-            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text())
-                    .startsWith("TARGET_OUT_OF_MEMORY: a key of ");
+            assertThat(COPY.refusalToFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: a key of ");
             assertThat(figure(target, "stats", "evicted_keys")).isZero();
         }
     }
@@ -104,9 +98,8 @@ class CopyLimitsIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("SET", TAG, "kept");
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
 
             // As when a client's buffer fills the memory between two looks.
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
@@ -114,7 +107,7 @@ class CopyLimitsIT {
             Awaitility.await().until(() -> target.dbSize() == 0);
             target.command("CONFIG", "SET", "maxmemory", "0");
 
-            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text()).startsWith("TARGET_OUT_OF_MEMORY: ");
+            assertThat(COPY.refusalToFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: ");
             assertThat(source.command("SET", TAG, "writes go on")).isEqualTo("OK");
         }
     }
@@ -126,7 +119,7 @@ class CopyLimitsIT {
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("SET", TAG, noise(2 << 20));
             target.command("CONFIG", "SET", "client-query-buffer-limit", "1048576");
-            prepare(harness);
+            COPY.prepare(harness);
 
             List<String> answers =
                     Stream.generate(() -> firstFailure(harness)).limit(5).toList();
@@ -144,9 +137,8 @@ class CopyLimitsIT {
             for (int i = 0; i < KEYS; i++) {
                 source.command("SET", TAG + i, "v", "PXAT", Long.toString(Long.MAX_VALUE));
             }
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
 
             assertThat(target.dbSize()).isEqualTo(KEYS);
         }
@@ -160,7 +152,7 @@ class CopyLimitsIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             String slot = Integer.toString(KeySlot.of(TAG.getBytes(StandardCharsets.US_ASCII)));
-            prepare(harness);
+            COPY.prepare(harness);
 
             assertThat(finishAfter(harness, source, () -> target.command("CLUSTER", "FLUSHSLOT", slot)))
                     .contains("the target has deleted");
@@ -178,19 +170,19 @@ class CopyLimitsIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
             source.command("SET", TAG, "before");
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            harness.done(0, copy(harness, CopyStep.GO_ON));
+            COPY.prepare(harness);
+            harness.done(0, COPY.order(harness, CopyStep.BEGIN));
+            harness.done(0, COPY.order(harness, CopyStep.GO_ON));
             String run = harness.view(0).runId();
 
             // As if it was writing out a big key for so long.
             harness.redis.server(0).sigstop();
-            Future<CommandReply> reply =
-                    harness.send(0, copy(harness, CopyStep.FINISH), new Guard(harness.term, "s1", 1, Long.MAX_VALUE));
+            Future<CommandReply> reply = harness.send(
+                    0, COPY.order(harness, CopyStep.FINISH), new Guard(harness.term, "s1", 1, Long.MAX_VALUE));
             AgentHarness.get(harness.vertx.timer(3500));
             harness.redis.server(0).sigcont();
             String text = AgentHarness.get(reply).text();
-            harness.done(0, copy(harness, CopyStep.STOP));
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
 
             assertThat(harness.view(0).runId()).as("after %s", text).isEqualTo(run);
             assertThat(source.command("SET", TAG, "after")).isEqualTo("OK");
@@ -202,17 +194,16 @@ class CopyLimitsIT {
     void aCopyThatFallsFarBehindBeginsAnew() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
 
             for (int i = 0; i < 3000; i++) {
                 source.command("SET", TAG + i + VALUE, "v", "PX", "1");
             }
 
             Awaitility.await().until(() -> figure(source, "replication", "connected_slaves") == 0);
-            assertThat(harness.order(0, copy(harness, CopyStep.FINISH)).text()).contains("too many keys have changed");
-            harness.done(0, copy(harness, CopyStep.BEGIN));
+            assertThat(COPY.refusalToFinish(harness)).contains("too many keys have changed");
+            harness.done(0, COPY.order(harness, CopyStep.BEGIN));
         }
     }
 
@@ -225,15 +216,14 @@ class CopyLimitsIT {
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("MSET", name + "set", "old", name + "deleted", "old");
             source.command("RPUSH", TAG + "list", "2", "1");
-            prepare(harness);
-            harness.done(0, copy(harness, CopyStep.BEGIN));
-            repeat(harness, CopyStep.GO_ON);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
 
             source.command("MSET", TAG, "new", name + "set", "new");
             source.command("RENAME", TAG, name + "renamed");
             source.command("SORT", TAG + "list", "STORE", name + "sorted");
             source.command("DEL", TAG + "list", name + "deleted");
-            repeat(harness, CopyStep.FINISH);
+            COPY.complete(harness, CopyStep.FINISH);
             harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
 
             assertThat(target.get(name + "set")).contains("new");
@@ -245,16 +235,15 @@ class CopyLimitsIT {
 
     private static String finishAfter(AgentHarness harness, RedisProbe source, Runnable meddling) {
         source.command("SET", TAG, "v");
-        harness.done(0, copy(harness, CopyStep.BEGIN));
-        repeat(harness, CopyStep.GO_ON);
+        COPY.catchUp(harness);
         meddling.run();
-        return harness.order(0, copy(harness, CopyStep.FINISH)).text();
+        return COPY.refusalToFinish(harness);
     }
 
     private static String firstFailure(AgentHarness harness) {
-        CommandReply reply = harness.order(0, copy(harness, CopyStep.BEGIN));
+        CommandReply reply = harness.order(0, COPY.order(harness, CopyStep.BEGIN));
         for (int i = 0; i < 100 && reply.result() == Result.DONE; i++) {
-            reply = harness.order(0, copy(harness, CopyStep.GO_ON));
+            reply = harness.order(0, COPY.order(harness, CopyStep.GO_ON));
         }
         return reply.text();
     }
@@ -266,13 +255,6 @@ class CopyLimitsIT {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    private static void repeat(AgentHarness harness, CopyStep step) {
-        boolean over = IntStream.range(0, 100)
-                .mapToObj(i -> harness.done(0, copy(harness, step)))
-                .anyMatch(reply -> MoveFigures.of(reply.figures()).left() == 0);
-        assertThat(over).as("%s comes to an end", step).isTrue();
-    }
-
     private static long figure(RedisProbe node, String section, String name) {
         return node.command("INFO", section)
                 .toString()
@@ -282,13 +264,5 @@ class CopyLimitsIT {
                         line -> Long.parseLong(line.substring(name.length() + 1).strip()))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void prepare(AgentHarness harness) {
-        harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, SLOTS, harness.id(0)))));
-    }
-
-    private static Order copy(AgentHarness harness, CopyStep step) {
-        return new SlotOrder.CopySlots(SLOTS, harness.endpoint(1), step, 0, new MoveLimits(0, 500, 1, 0));
     }
 }

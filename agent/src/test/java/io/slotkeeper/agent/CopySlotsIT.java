@@ -7,7 +7,6 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -35,6 +34,7 @@ class CopySlotsIT {
     static final String FUNCTION =
             "#!lua name=answers\nredis.register_function('answer', function(keys, args) return 42 end)";
     private static final SlotSet SLOTS = SlotSet.parse("100-299,400");
+    private static final CopyOrders COPY = CopyOrders.of(SLOTS);
     private static final int LIVES_MILLIS = 2000;
     private static final List<Integer> EACH = SLOTS.stream().boxed().toList();
 
@@ -55,12 +55,10 @@ class CopySlotsIT {
                 ask(harness, 0, "FUNCTION", "LOAD", FUNCTION);
                 ask(harness, 1, "FUNCTION", "LOAD", FUNCTION.replace("answer", "known"));
             }
-            prepare(harness);
+            COPY.prepare(harness);
             assertThat(figures(copy(harness, CopyStep.BEGIN, 300)).left()).isPositive();
-            copyAll(harness);
-            assertThat(figures(harness.done(0, order(harness, CopyStep.FINISH, 0)))
-                            .left())
-                    .isZero();
+            COPY.complete(harness, CopyStep.GO_ON);
+            COPY.complete(harness, CopyStep.FINISH);
             Order change = new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false);
             harness.done(0, change);
             harness.done(0, change);
@@ -87,9 +85,8 @@ class CopySlotsIT {
     void copiesAreDeletedThoughTheNodeKnowsNoOwnerOfTheirSlot(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("o", EACH, 5, 2)) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             assertThat((long) ask(harness, 1, "CLUSTER", "COUNTKEYSINSLOT", "400"))
                     .isPositive();
             ask(harness, 1, "CLUSTER", "DELSLOTS", "400");
@@ -114,9 +111,8 @@ class CopySlotsIT {
     void theCopiesOfFullSlotsAreDeletedAFewAtATime(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("f", EACH.subList(0, 3), 500, 3)) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             assertThat(ask(harness, 1, "DBSIZE")).isEqualTo(1500L);
 
             purgeAll(harness, 1, 0);
@@ -140,16 +136,16 @@ class CopySlotsIT {
     void aCopyCanBeGivenUpAtEveryStep(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("g", EACH, 5, 2)) {
-            assertThat(harness.order(0, order(harness, CopyStep.GO_ON, 0)).text())
+            assertThat(harness.order(0, COPY.order(harness, CopyStep.GO_ON)).text())
                     .contains("begin anew");
             for (int steps = 0; steps < 3; steps++) {
-                prepare(harness);
+                COPY.prepare(harness);
                 copy(harness, CopyStep.BEGIN, steps == 0 ? 100 : 0);
                 if (steps == 2) {
-                    copyAll(harness);
-                    harness.done(0, order(harness, CopyStep.FINISH, 0));
+                    COPY.complete(harness, CopyStep.GO_ON);
+                    COPY.complete(harness, CopyStep.FINISH);
                 }
-                harness.done(0, order(harness, CopyStep.STOP, 0));
+                harness.done(0, COPY.order(harness, CopyStep.STOP));
                 purgeAll(harness, 1, 0);
                 assertThat(data.differences()).isEmpty();
                 try (RedisProbe source =
@@ -169,14 +165,11 @@ class CopySlotsIT {
     void aCopyDoesNotCountWhenSomebodyHasMovedASlotMeanwhile(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             String slot = Integer.toString(SLOTS.first());
             source.command("CLUSTER", "SETSLOT", slot, "NODE", harness.id(1).hex());
-            CommandReply reply = harness.order(0, order(harness, CopyStep.FINISH, 0));
-            assertThat(reply.result()).isEqualTo(Result.FAILED);
-            assertThat(reply.text()).contains("not all the node's own");
+            assertThat(COPY.refusalToFinish(harness)).contains("not all the node's own");
             assertThat(source.command("SET", "foo", "written at once")).isEqualTo("OK");
         }
     }
@@ -188,7 +181,7 @@ class CopySlotsIT {
             harness.done(
                     0, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.MIGRATING, SLOTS, harness.id(1)))));
             harness.awaitView(0, view -> !view.looseEnds().openSlots().isEmpty());
-            harness.done(0, order(harness, CopyStep.STOP, 0));
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
             harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
         }
     }
@@ -206,7 +199,7 @@ class CopySlotsIT {
             harness.restart(0);
             harness.awaitView(0, view -> view.looseEnds().open().contains(100));
 
-            harness.done(0, order(harness, CopyStep.STOP, 0));
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
 
             harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
         }
@@ -218,7 +211,7 @@ class CopySlotsIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            prepare(harness);
+            COPY.prepare(harness);
             copy(harness, CopyStep.BEGIN, 0);
             String key = keyOfSlots();
             String slot = Integer.toString(KeySlot.of(key.getBytes(StandardCharsets.US_ASCII)));
@@ -226,13 +219,13 @@ class CopySlotsIT {
                     "CLUSTER", "SETSLOT", slot, "MIGRATING", harness.id(1).hex());
             target.command("ASKING");
             target.command("SET", key, "written by a client that was sent here");
-            CommandReply reply = harness.order(0, order(harness, CopyStep.STOP, 0));
+            CommandReply reply = harness.order(0, COPY.order(harness, CopyStep.STOP));
             assertThat(reply.result()).isEqualTo(Result.FAILED);
             assertThat(reply.text()).startsWith("MOVED_BY_HAND: ");
 
             target.command("ASKING");
             assertThat(target.command("DEL", key)).isEqualTo(1L);
-            harness.done(0, order(harness, CopyStep.STOP, 0));
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
             harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
         }
     }
@@ -243,14 +236,14 @@ class CopySlotsIT {
     void aCopyDoesNotCountWhenSomebodyHasDeletedAllKeysOfTheTarget(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("f", EACH, 5, 2)) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             assertThat(ask(harness, 1, "FLUSHALL")).isEqualTo("OK");
             // The server may tell that a moment after its answer.
             Awaitility.await()
-                    .until(() ->
-                            harness.order(0, order(harness, CopyStep.GO_ON, 0)).result() == Result.FAILED);
+                    .until(() -> harness.order(0, COPY.order(harness, CopyStep.GO_ON))
+                                    .result()
+                            == Result.FAILED);
             assertThat(data.differences()).isEmpty();
         }
     }
@@ -264,18 +257,19 @@ class CopySlotsIT {
             for (int node = 0; node < 2; node++) {
                 ask(harness, node, "CONFIG", "SET", "timeout", "1");
             }
-            prepare(harness);
+            COPY.prepare(harness);
             copy(harness, CopyStep.BEGIN, 50);
             for (int i = 0; i < 12; i++) {
                 AgentHarness.get(harness.vertx.timer(300));
                 assertThat(figures(copy(harness, CopyStep.GO_ON, 50)).left()).isPositive();
             }
-            copyAll(harness);
-            harness.done(0, order(harness, CopyStep.FINISH, 0));
+            COPY.complete(harness, CopyStep.GO_ON);
+            COPY.complete(harness, CopyStep.FINISH);
             assertThat(ask(harness, 1, "FLUSHALL")).isEqualTo("OK");
             Awaitility.await()
-                    .until(() ->
-                            harness.order(0, order(harness, CopyStep.GO_ON, 0)).result() == Result.FAILED);
+                    .until(() -> harness.order(0, COPY.order(harness, CopyStep.GO_ON))
+                                    .result()
+                            == Result.FAILED);
             assertThat(data.differences()).isEmpty();
         }
     }
@@ -286,9 +280,8 @@ class CopySlotsIT {
     void aCopyHoldsNoShutdownUp(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
             long begun = System.nanoTime();
             assertThatThrownBy(() -> source.command("SHUTDOWN", "NOSAVE")).isNotNull();
             assertThat(System.nanoTime() - begun).isLessThan(5_000_000_000L);
@@ -310,16 +303,15 @@ class CopySlotsIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
             source.command("CONFIG", "SET", "hz", "1");
-            prepare(harness);
+            COPY.prepare(harness);
             String tag = keyOfSlots();
             long written = System.nanoTime();
             for (int i = 0; i < 50; i++) {
                 source.command("SET", tag + i, "stays");
                 source.command("SET", tag + "short" + i, "goes", "PX", Integer.toString(LIVES_MILLIS));
             }
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
-            harness.done(0, order(harness, CopyStep.FINISH, 0));
+            COPY.catchUp(harness);
+            COPY.complete(harness, CopyStep.FINISH);
             harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
             long over = written + (LIVES_MILLIS + 20) * 1_000_000L;
             AgentHarness.get(harness.vertx.timer(Math.max(1, (over - System.nanoTime()) / 1_000_000)));
@@ -333,10 +325,9 @@ class CopySlotsIT {
     void slotsAreGivenAwayThoughTheirOwnerIsDown(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
-            prepare(harness);
-            copy(harness, CopyStep.BEGIN, 0);
-            copyAll(harness);
-            harness.done(0, order(harness, CopyStep.FINISH, 0));
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
+            COPY.complete(harness, CopyStep.FINISH);
             Order change = new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), true);
             harness.redis.server(1).kill9();
             harness.done(0, change);
@@ -345,22 +336,8 @@ class CopySlotsIT {
         }
     }
 
-    private static void prepare(AgentHarness harness) {
-        harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, SLOTS, harness.id(0)))));
-    }
-
     private static CommandReply copy(AgentHarness harness, CopyStep step, int keys) {
-        return harness.done(0, order(harness, step, keys));
-    }
-
-    private static void copyAll(AgentHarness harness) {
-        boolean few = IntStream.range(0, 100)
-                .anyMatch(i -> figures(copy(harness, CopyStep.GO_ON, 0)).left() == 0);
-        assertThat(few).isTrue();
-    }
-
-    private static Order order(AgentHarness harness, CopyStep step, int keys) {
-        return new SlotOrder.CopySlots(SLOTS, harness.endpoint(1), step, 0, new MoveLimits(keys, 500, 1, 0));
+        return harness.done(0, COPY.order(harness, step, keys));
     }
 
     private static Order purge(AgentHarness harness, int owner) {

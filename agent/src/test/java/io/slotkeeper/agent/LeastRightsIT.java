@@ -3,9 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
@@ -68,23 +66,13 @@ class LeastRightsIT {
 
     /** Slots go from node 0 to node 1. */
     private static void copy(AgentHarness harness) {
-        mark(harness, 1, SlotMark.Kind.IMPORTING, 0);
-        harness.done(0, step(harness, CopyStep.BEGIN));
-        boolean complete = false;
-        for (int i = 0; i < 50 && !complete; i++) {
-            complete = MoveFigures.of(harness.done(0, step(harness, CopyStep.FINISH))
-                                    .figures())
-                            .left()
-                    == 0;
-        }
-        assertThat(complete).isTrue();
+        CopyOrders copy = new CopyOrders(FOO, 1);
+        copy.prepare(harness);
+        harness.done(0, copy.order(harness, CopyStep.BEGIN));
+        copy.complete(harness, CopyStep.FINISH);
         harness.done(0, new SlotOrder.SwitchSlots(FOO, harness.endpoint(1), false));
         harness.awaitView(0, view -> !view.slots().intersects(FOO));
         harness.done(0, new SlotOrder.PurgeSlots(FOO, harness.id(1), 500));
-    }
-
-    private static Order step(AgentHarness harness, CopyStep step) {
-        return new SlotOrder.CopySlots(FOO, harness.endpoint(1), step, 1, new MoveLimits(0, 500, 1, 0));
     }
 
     private static void mark(AgentHarness harness, int node, SlotMark.Kind kind, int other) {

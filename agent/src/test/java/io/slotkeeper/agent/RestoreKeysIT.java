@@ -6,9 +6,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -184,10 +182,10 @@ class RestoreKeysIT {
     private static Optional<HistoryPoint> give(AgentHarness harness, RedisProbe source) {
         KEYS.forEach(key -> source.command("SET", key, "old"));
         source.command("PEXPIRE", KEYS.get(2), "100000000");
-        harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, SLOTS, harness.id(0)))));
-        harness.done(0, copy(harness, CopyStep.BEGIN));
-        repeat(harness, copy(harness, CopyStep.GO_ON));
-        CommandReply finished = repeat(harness, copy(harness, CopyStep.FINISH));
+        CopyOrders copy = CopyOrders.of(SLOTS);
+        copy.prepare(harness);
+        copy.catchUp(harness);
+        CommandReply finished = copy.complete(harness, CopyStep.FINISH);
         harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
         return HistoryPoint.of(finished.figures());
     }
@@ -198,9 +196,5 @@ class RestoreKeysIT {
                 .filter(RestoreKeysIT::isOver)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(order.toString()));
-    }
-
-    private static Order copy(AgentHarness harness, CopyStep step) {
-        return new SlotOrder.CopySlots(SLOTS, harness.endpoint(1), step, 0, new MoveLimits(0, 500, 1, 0));
     }
 }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
@@ -39,7 +37,7 @@ class SwitchSlotsIT {
                         "ID",
                         switchConnections(harness, broken).get(0));
                 assertThat(ask(harness, 0, "SET", key(slot), "last")).isEqualTo("OK");
-                step(harness, slot, CopyStep.FINISH);
+                finish(harness, slot);
                 harness.done(0, change(harness, slot));
                 assertThat(ask(harness, 1, "GET", key(slot))).isEqualTo("last");
                 harness.awaitView(0, view -> !view.slots().contains(slot));
@@ -49,14 +47,14 @@ class SwitchSlotsIT {
             copy(harness, 20);
             step(harness, 20, CopyStep.STOP);
             copy(harness, 21);
-            step(harness, 21, CopyStep.FINISH);
+            finish(harness, 21);
             harness.done(0, change(harness, 21));
             awaitSwitchConnections(harness, 0);
             assertThat(ask(harness, 0, "GET", key(20))).as("given up").isEqualTo("first");
             assertThat(ask(harness, 1, "GET", key(21))).isEqualTo("first");
 
             copy(harness, 30);
-            step(harness, 30, CopyStep.FINISH);
+            finish(harness, 30);
             harness.redis.server(1).kill9();
             assertThat(harness.order(0, change(harness, 30)).result()).isEqualTo(Result.FAILED);
             assertThat(ask(harness, 0, "GET", key(30))).as("with a dead target").isEqualTo("first");
@@ -65,15 +63,17 @@ class SwitchSlotsIT {
 
     private static void copy(AgentHarness harness, int slot) {
         ask(harness, 0, "SET", key(slot), "first");
-        SlotMark mark = new SlotMark(SlotMark.Kind.IMPORTING, only(slot), harness.id(0));
-        harness.done(1, new SlotOrder.SetSlots(List.of(mark)));
+        CopyOrders.of(only(slot)).prepare(harness);
         step(harness, slot, CopyStep.BEGIN);
         awaitSwitchConnections(harness, 1);
     }
 
     private static void step(AgentHarness harness, int slot, CopyStep step) {
-        MoveLimits limits = new MoveLimits(0, 3000, 1, 0);
-        harness.done(0, new SlotOrder.CopySlots(only(slot), harness.endpoint(1), step, 0, limits));
+        harness.done(0, CopyOrders.of(only(slot)).order(harness, step));
+    }
+
+    private static void finish(AgentHarness harness, int slot) {
+        CopyOrders.of(only(slot)).complete(harness, CopyStep.FINISH);
     }
 
     private static Order change(AgentHarness harness, int slot) {

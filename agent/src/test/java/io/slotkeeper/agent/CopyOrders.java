@@ -1,0 +1,73 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.MoveLimits;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The coordinator's part in a copy of slots from node 0 to node 1. An order whose time runs out is done with keys left, as any may be on a busy
+ * machine; it is given again then.
+ *
+ * @param replicas how many of the target's have to confirm the keys
+ */
+record CopyOrders(SlotSet slots, int replicas) {
+    private static final int MOST_ORDERS = 100;
+    private static final long ORDER_MILLIS = 500;
+
+    static CopyOrders of(SlotSet slots) {
+        return new CopyOrders(slots, 0);
+    }
+
+    /** Lets the target take the keys. */
+    void prepare(AgentHarness harness) {
+        harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, slots, harness.id(0)))));
+    }
+
+    Order order(AgentHarness harness, CopyStep step) {
+        return order(harness, step, 0);
+    }
+
+    Order order(AgentHarness harness, CopyStep step, int mostKeys) {
+        MoveLimits limits = new MoveLimits(mostKeys, ORDER_MILLIS, 1, 0);
+        return new SlotOrder.CopySlots(slots, harness.endpoint(1), step, replicas, limits);
+    }
+
+    /** Begins, and goes on until few keys are left. */
+    void catchUp(AgentHarness harness) {
+        harness.done(0, order(harness, CopyStep.BEGIN));
+        complete(harness, CopyStep.GO_ON);
+    }
+
+    /** Repeats a step until it has nothing left to do. */
+    CommandReply complete(AgentHarness harness, CopyStep step) {
+        CommandReply reply = lastReply(harness, step);
+        assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
+        return reply;
+    }
+
+    /** Why the copy cannot be finished. */
+    String refusalToFinish(AgentHarness harness) {
+        CommandReply reply = lastReply(harness, CopyStep.FINISH);
+        assertThat(reply.result()).as("with %s", reply.figures()).isEqualTo(Result.FAILED);
+        return reply.text();
+    }
+
+    private CommandReply lastReply(AgentHarness harness, CopyStep step) {
+        return Stream.generate(() -> harness.order(0, order(harness, step)))
+                .limit(MOST_ORDERS)
+                .filter(reply -> reply.result() != Result.DONE
+                        || MoveFigures.of(reply.figures()).left() == 0)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(step + " comes to no end"));
+    }
+}
