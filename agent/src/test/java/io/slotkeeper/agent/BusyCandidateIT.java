@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -13,8 +14,11 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import io.vertx.core.Future;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,9 @@ class BusyCandidateIT {
 
     private static final int MANY_WRITES = 3000;
     private static final String VALUE = "x".repeat(1000);
+
+    /** A line for each: number, own address, that of the peer, state, bytes that the peer has not confirmed. */
+    private static final Path SOCKETS = Path.of("/proc/net/tcp");
 
     private AgentHarness harness;
     private RedisServer primary;
@@ -46,7 +53,7 @@ class BusyCandidateIT {
     @Test
     void itKeepsWhatItsDeadPrimaryHasSent() {
         writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
-        primary.kill9();
+        killPrimaryOnceAllIsSent();
         Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
 
         replica.sigcont();
@@ -71,7 +78,7 @@ class BusyCandidateIT {
     @Test
     void anOrderThatExpiresMeanwhileIsToBeRepeated() {
         writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
-        primary.kill9();
+        killPrimaryOnceAllIsSent();
         long deadline = System.nanoTime() + Duration.ofMillis(1500).toNanos();
         Future<CommandReply> reply = promoteBefore(deadline);
         await().until(() -> System.nanoTime() - deadline > 0);
@@ -105,6 +112,15 @@ class BusyCandidateIT {
             // The server may answer a write before it passes it on, but not a command later.
             node.command("PING");
         }
+    }
+
+    /** Its host may wait for a delayed ACK with the last writes, and drops them when the replica speaks to a process that is gone. */
+    private void killPrimaryOnceAllIsSent() {
+        assumeTrue(Files.isReadable(SOCKETS), "needs " + SOCKETS);
+        Pattern sending = Pattern.compile(": [0-9A-F]+:%04X [0-9A-F:]+ 01 (?!00000000)".formatted(primary.port()));
+        await("empty send queues")
+                .until(() -> !sending.matcher(Files.readString(SOCKETS)).find());
+        primary.kill9();
     }
 
     /** Returns when the agent has begun: it takes orders as they come, and refuses one of an old term without asking its node. */

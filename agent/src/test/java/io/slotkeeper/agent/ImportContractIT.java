@@ -182,7 +182,8 @@ class ImportContractIT {
         CommandReply done = migrate(1);
         assertThat(done.result()).isEqualTo(Result.DONE);
         assertThat(MoveFigures.of(done.figures()).left()).isZero();
-        assertThat(target.heard).hasSize(1);
+        // The handover above may take so long that the agent, which nobody asks meanwhile, cancels.
+        assertThat(target.heard).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
     }
 
     @Test
