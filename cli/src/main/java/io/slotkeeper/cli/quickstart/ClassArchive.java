@@ -5,6 +5,7 @@ import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.testkit.JavaCommand;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -78,6 +79,7 @@ final class ClassArchive {
             if (writer.exitValue() != 0) {
                 throw failure(file, "java -Xshare:dump has failed; is there room for 100 MB?", null);
             }
+            flush();
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
             Files.delete(list(file));
         } catch (IOException e) {
@@ -85,6 +87,16 @@ final class ClassArchive {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while classes were noted in " + file + ".", e);
+        }
+    }
+
+    /**
+     * Left to itself the system writes it half a minute later, and a commit of the cluster that has started by then waits behind it. And a JVM does not
+     * check what it maps, so a power loss must leave no half archive under the final name.
+     */
+    private void flush() throws IOException {
+        try (FileChannel written = FileChannel.open(unfinished)) {
+            written.force(true);
         }
     }
 
