@@ -80,6 +80,29 @@ class ImportGateIT {
         assertThat(atTarget("deleted")).isNull();
     }
 
+    @Test
+    void norWhenItsNameIsLong() throws IOException {
+        String key = "late".repeat(15_000);
+        try (Sender late = new Sender(key, "first")) {
+            migrate(key, "second");
+            late.send("REPLACE");
+        }
+        assertThat(atTarget(key)).isEqualTo("second");
+    }
+
+    @Test
+    void copiesWithLongNamesAreToldApart() throws IOException {
+        String name = "{long}" + "n".repeat(60_000);
+        migrate(name + 1, "first");
+        migrate(name + 2, "newer");
+        target.asking();
+        target.set(name + 1, "newer");
+
+        migrate(name + 1, "older");
+
+        assertThat(atTarget(name + 1)).isEqualTo("newer");
+    }
+
     /** Sources on one host are told apart by their slots. */
     @Test
     void aNewerConnectionLeavesOtherSlotsAlone() throws IOException {
@@ -111,7 +134,11 @@ class ImportGateIT {
         Awaitility.await().until(() -> target.info("replication").contains("connected_slaves:0"));
 
         try (Sender again = new Sender("{kept}" + tries.get(), hashTable("second"))) {
+            target.configResetStat();
             assertThat(again.send()).startsWith("-TRYAGAIN").contains("removed");
+            assertThat(target.info("commandstats"))
+                    .as("a value may not fit into the agent")
+                    .doesNotContain("cmdstat_dump");
         }
     }
 

@@ -64,7 +64,7 @@ final class ImportSession {
 
     private final RestoreScanner scanner = new RestoreScanner(this::passedOn);
     private final StringBuilder line = new StringBuilder();
-    /** Bytes of values that were passed on since the last {@code WAIT}; -1 for none. */
+    /** Bytes of keys and values that were passed on since the last {@code WAIT}; -1 for none. */
     private long unconfirmed = -1;
     /** Nobody will send its keys again. */
     private boolean abandoned;
@@ -140,7 +140,9 @@ final class ImportSession {
         sent.addLast(command);
         if (command.isRestore()) {
             abandoned |= !current.test(command.key());
-            unconfirmed = Math.max(0, unconfirmed) + command.print().length();
+            unconfirmed = Math.max(0, unconfirmed)
+                    + command.key().length()
+                    + command.print().length();
         }
     }
 
@@ -231,30 +233,42 @@ final class ImportSession {
 
     /** The node holds another copy of the key. */
     private Future<String> judge(RestoreCommand command, String busy) {
+        if (command.key().length() == 0) {
+            return Future.succeededFuture(busy);
+        }
         Optional<KnownCopies.Copy> known = copies.known(command.key());
-        return commands.run(List.of(Request.of("ASKING"), Request.of("DUMP").arg(command.key())))
-                .compose(replies -> {
-                    if (abandoned || !current.test(command.key())) {
-                        return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
-                    }
-                    NodeReply dump = replies.get(1);
-                    if (dump.isAbsent()) {
-                        return Future.succeededFuture(
-                                dump.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
-                    }
-                    Fingerprint here = Fingerprint.of(dump.bytes());
-                    if (here.sameValue(command.print())
-                            || known.filter(copy -> !copy.acknowledged() || here.sameValue(copy.print()))
-                                    .isPresent()) {
-                        return commands.run(List.of(
-                                        Request.of("ASKING"), Request.of("DEL").arg(command.key())))
-                                .map("-TRYAGAIN a copy that an interrupted move had left was removed");
-                    }
-                    boolean leftover = known.map(KnownCopies.Copy::print)
-                            .filter(came ->
-                                    here.otherValue(came) || command.print().sameValue(came))
-                            .isPresent();
-                    return Future.succeededFuture(leftover ? OK : busy);
-                });
+        // The value of such a copy does not matter, and may be larger than the agent's memory.
+        boolean unused = known.filter(copy -> !copy.acknowledged()).isPresent();
+        return ask(unused ? "PTTL" : "DUMP", command.key()).compose(reply -> {
+            if (abandoned || !current.test(command.key())) {
+                return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
+            }
+            if (reply.isAbsent()) {
+                return Future.succeededFuture(reply.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
+            }
+            return unused
+                    ? remove(command.key())
+                    : compare(command, Fingerprint.of(reply.bytes()), known.map(KnownCopies.Copy::print), busy);
+        });
+    }
+
+    private Future<String> compare(
+            RestoreCommand command, Fingerprint here, Optional<Fingerprint> cameIn, String busy) {
+        if (here.sameValue(command.print()) || cameIn.filter(here::sameValue).isPresent()) {
+            return remove(command.key());
+        }
+        boolean leftover = cameIn.filter(
+                        came -> here.otherValue(came) || command.print().sameValue(came))
+                .isPresent();
+        return Future.succeededFuture(leftover ? OK : busy);
+    }
+
+    private Future<String> remove(Buffer key) {
+        return ask("DEL", key).map("-TRYAGAIN a copy that an interrupted move had left was removed");
+    }
+
+    private Future<NodeReply> ask(String command, Buffer key) {
+        return commands.run(List.of(Request.of("ASKING"), Request.of(command).arg(key)))
+                .map(replies -> replies.get(1));
     }
 }

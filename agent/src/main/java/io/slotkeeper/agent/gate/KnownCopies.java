@@ -1,6 +1,9 @@
 package io.slotkeeper.agent.gate;
 
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +18,9 @@ final class KnownCopies {
     /** How long nobody asks again for a replica once there was none. */
     private static final long ALONE_NANOS = 1_000_000_000;
 
-    private final Map<Buffer, Copy> copies = new LinkedHashMap<>();
+    private static final int DIGEST_BYTES = 32;
+
+    private final Map<ByteBuffer, Copy> copies = new LinkedHashMap<>();
     private long aloneUntil = System.nanoTime();
 
     /**
@@ -29,15 +34,16 @@ final class KnownCopies {
         if (key.length() == 0) {
             return;
         }
-        copies.remove(key);
-        copies.put(key, new Copy(print, false));
+        ByteBuffer name = shortName(key);
+        copies.remove(name);
+        copies.put(name, new Copy(print, false));
         if (copies.size() > MOST) {
             copies.remove(copies.keySet().iterator().next());
         }
     }
 
     void acknowledged(Buffer key) {
-        copies.computeIfPresent(key, (name, copy) -> new Copy(copy.print(), true));
+        copies.computeIfPresent(shortName(key), (name, copy) -> new Copy(copy.print(), true));
     }
 
     /** Whether the node had no replica a moment ago, so that there is nobody to wait for. */
@@ -51,6 +57,19 @@ final class KnownCopies {
     }
 
     Optional<Copy> known(Buffer key) {
-        return Optional.ofNullable(copies.get(key));
+        return Optional.ofNullable(copies.get(shortName(key)));
+    }
+
+    /** Long names would fill the heap. */
+    private static ByteBuffer shortName(Buffer key) {
+        byte[] name = key.getBytes();
+        try {
+            return ByteBuffer.wrap(
+                    name.length < DIGEST_BYTES
+                            ? name
+                            : MessageDigest.getInstance("SHA-256").digest(name));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
     }
 }

@@ -14,15 +14,13 @@ import java.util.function.Consumer;
  */
 final class RestoreScanner implements CommandScanner.Listener {
     /** Longest name or key that is kept; a key that is longer is not known by name. */
-    private static final int KEPT = 4096;
+    private static final int KEPT = 1 << 20;
 
     private static final int NAME = 0;
     private static final int KEY = 1;
     private static final int PAYLOAD = 3;
 
     private static final Set<String> OF_MIGRATIONS = Set.of("AUTH", "SELECT", "RESTORE", "RESTORE-ASKING");
-
-    private static final byte[] NONE = new byte[0];
 
     private final CommandScanner scanner = new CommandScanner(this);
     private final Consumer<RestoreCommand> commands;
@@ -32,8 +30,9 @@ final class RestoreScanner implements CommandScanner.Listener {
     private int type;
     private int format;
     private long tail;
-    private byte[] kept = NONE;
-    private int keptLength;
+    /** Grows as the bytes come: anybody can announce many. */
+    private Buffer kept = Buffer.buffer(0);
+
     private String name = "";
     private Buffer key = Buffer.buffer();
     private Fingerprint print = Fingerprint.NONE;
@@ -67,8 +66,9 @@ final class RestoreScanner implements CommandScanner.Listener {
         length = bytes;
         begun = false;
         tail = 0;
-        kept = index <= KEY && bytes <= KEPT ? new byte[(int) bytes] : NONE;
-        keptLength = 0;
+        if (index <= KEY) {
+            kept = Buffer.buffer(0);
+        }
     }
 
     @Override
@@ -77,9 +77,8 @@ final class RestoreScanner implements CommandScanner.Listener {
             type = bytes[from] & 0xff;
             begun = true;
         }
-        if (kept.length > 0) {
-            System.arraycopy(bytes, from, kept, keptLength, count);
-            keptLength += count;
+        if (argument <= KEY && length <= KEPT) {
+            kept.appendBytes(bytes, from, count);
         }
         // The last two and eight bytes, big-endian, whatever chunks they come in.
         for (int i = Math.max(0, count - Fingerprint.FOOTER); i < count; i++) {
@@ -91,14 +90,14 @@ final class RestoreScanner implements CommandScanner.Listener {
     @Override
     public void wordEnds() {
         if (argument == NAME) {
-            name = new String(kept, StandardCharsets.US_ASCII);
+            name = kept.toString(StandardCharsets.US_ASCII);
             if (!OF_MIGRATIONS.contains(name.toUpperCase(Locale.ROOT))) {
                 throw new IllegalArgumentException("a command that is none of " + OF_MIGRATIONS);
             }
             key = Buffer.buffer();
             print = Fingerprint.NONE;
         } else if (argument == KEY) {
-            key = Buffer.buffer(kept);
+            key = kept;
         } else if (argument == PAYLOAD && length >= Fingerprint.FOOTER) {
             print = new Fingerprint(type, length, format, tail);
         }
