@@ -36,6 +36,7 @@ final class ReplyDecoder {
         final List<NodeReply> elements = new ArrayList<>();
         long missing;
         long room;
+        boolean cut;
 
         OpenArray(long size, long keptBytes) {
             missing = size;
@@ -47,7 +48,13 @@ final class ReplyDecoder {
             if (room > 0) {
                 room -= element.bytes().length;
                 elements.add(element);
+            } else {
+                cut = true;
             }
+        }
+
+        NodeReply reply() {
+            return cut ? NodeReply.beginningWith(elements) : NodeReply.of(elements);
         }
     }
 
@@ -175,7 +182,7 @@ final class ReplyDecoder {
             if (array.missing > 0) {
                 return;
             }
-            reply = NodeReply.of(arrays.pop().elements);
+            reply = arrays.pop().reply();
         }
         replies.accept(reply);
     }

@@ -21,11 +21,6 @@ final class KeyDeletion {
     /** Clients wait for a third of a millisecond, and the replicas take twice that. */
     private static final int KEYS_AT_ONCE = 96;
 
-    /** Names pass through the agent's small heap, and nobody knows how long they are before the first have come. */
-    private static final int FIRST_KEYS = 16;
-
-    private static final int BYTES_AT_ONCE = 1 << 20;
-
     private static final Request ASKING = NodeRequests.of("ASKING");
 
     private final NodeCommands holder;
@@ -33,7 +28,7 @@ final class KeyDeletion {
     private final Deque<Holding> left;
     private final long untilNanos;
     private final Promise<Boolean> end = Promise.promise();
-    private int keysAtOnce = FIRST_KEYS;
+    private final ListSize listSize = new ListSize(KEYS_AT_ONCE);
 
     /** A slot and how many keys it holds. */
     record Holding(int slot, long keys) {
@@ -86,7 +81,7 @@ final class KeyDeletion {
 
     private List<Request> nextLists() {
         List<Request> lists = new ArrayList<>();
-        long room = keysAtOnce;
+        long room = listSize.keys();
         while (room > 0 && !left.isEmpty()) {
             Holding held = left.remove();
             lists.add(SlotCommands.keys(held.slot(), (int) room));
@@ -99,17 +94,11 @@ final class KeyDeletion {
     }
 
     private Future<?> erase(List<NodeReply> lists) {
-        List<List<NodeReply>> slots = new ArrayList<>();
-        int longest = 1;
-        for (NodeReply list : lists) {
-            for (NodeReply name : list.elements()) {
-                longest = Math.max(longest, name.bytes().length);
-            }
-            if (list.size() > 0) {
-                slots.add(list.elements());
-            }
-        }
-        keysAtOnce = Math.min(KEYS_AT_ONCE, 1 + BYTES_AT_ONCE / longest);
+        listSize.saw(lists);
+        List<List<NodeReply>> slots = lists.stream()
+                .map(NodeReply::elements)
+                .filter(names -> !names.isEmpty())
+                .toList();
         return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
     }
 

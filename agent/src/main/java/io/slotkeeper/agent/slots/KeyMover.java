@@ -2,40 +2,42 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.slots.SlotCommands.Weighed;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.slots.KeyLister.Weighed;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * One run through the slots of an order. Each turn is one pipeline: one {@code MIGRATE}, whose keys must be of one slot, then
- * the question for keys that are still to come, and what memory they take. Two turns are on their way at a time, so that the node finds the next
- * one when it has ended one; it serves its clients in between.
+ * One run through the slots of an order, by {@code MIGRATE}, whose keys must be of one slot. Two batches are on their way at a time, so that the node
+ * finds the next one when it has ended one; it serves its clients in between. A big key goes alone, with all the time that it needs: the node is blocked
+ * meanwhile, so it is excused from answering. All on the agent's event loop.
  */
 final class KeyMover {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyMover.class);
+
     /** Long before a blocked node would be taken for a hung one. */
     private static final long TIMEOUT_MILLIS = 400;
 
-    private static final int TURNS = 2;
-    /** Slots that are asked for their keys at once, and about how many keys: enough to go on with, and no long answer. */
-    private static final int MOST_SLOTS = 32;
+    private static final long LEAST_BIG_KEY_MILLIS = 2_000;
 
-    private static final int KEYS_AT_ONCE = 1000;
-    /** What a key is taken to need where it cannot be weighed. */
-    private static final long UNKNOWN_BYTES = 4096;
+    /** Serializing, sending, restoring and replicating together are faster than this. */
+    private static final long BYTES_PER_MILLI = 5_000;
+
+    private static final int BATCHES_AT_ONCE = 2;
 
     private final NodeCommands node;
+    private final NodeWatch watch;
     private final MigrateCommand command;
     private final SlotOrder.MoveKeys order;
     private final BatchSize batchSize;
@@ -45,13 +47,13 @@ final class KeyMover {
      */
     private final Set<Buffer> leftovers;
 
-    private final Deque<Integer> slots = new ArrayDeque<>();
+    private final KeyLister lister;
     private final Deque<Found> found = new ArrayDeque<>();
     private final Promise<String> end = Promise.promise();
     private long startNanos;
-    private int turns;
-    private boolean asking;
-    private int expected = 1;
+    private int batches;
+    private boolean bigOnItsWay;
+    private boolean listing;
     private String problem = "";
     private long answeredNanos = System.nanoTime();
     /** Keys that were sent away. */
@@ -61,12 +63,11 @@ final class KeyMover {
     private long moved;
 
     private long movedBytes;
-    private boolean scripts = true;
 
     private long longestMicros;
 
     /** Keys of one slot that are to be moved; or moved again. */
-    private record Found(int slot, List<Weighed> keys, boolean again) {
+    private record Found(List<Weighed> keys, boolean again) {
         List<Buffer> names() {
             return keys.stream().map(Weighed::key).toList();
         }
@@ -78,16 +79,18 @@ final class KeyMover {
 
     KeyMover(
             NodeCommands node,
+            NodeWatch watch,
             MigrateCommand command,
             SlotOrder.MoveKeys order,
             BatchSize batchSize,
             Set<Buffer> leftovers) {
         this.node = node;
+        this.watch = watch;
         this.command = command;
         this.order = order;
         this.batchSize = batchSize;
         this.leftovers = leftovers;
-        order.slots().stream().forEach(slots::addLast);
+        this.lister = new KeyLister(node, order.slots());
     }
 
     /** Completes with what went wrong, empty when nothing did. Fails when the node is lost. */
@@ -98,11 +101,14 @@ final class KeyMover {
     }
 
     private void goOn() {
-        boolean more = true;
-        while (more && turns < TURNS && !isOver()) {
-            more = startTurn();
+        while (!isOver() && mayFollow()) {
+            send(nextBatch());
         }
-        if (turns == 0) {
+        // Behind the last of the keys that are known: the node answers when they have gone.
+        if (!isOver() && found.isEmpty() && !listing && lister.hasSlotsLeft()) {
+            list();
+        }
+        if (batches == 0 && !listing) {
             end.tryComplete(problem);
         }
     }
@@ -113,38 +119,59 @@ final class KeyMover {
         return late || enough || !problem.isEmpty() || end.future().isComplete();
     }
 
-    private boolean startTurn() {
-        Optional<Found> batch = nextBatch();
-        List<Integer> questions = nextQuestions();
-        if (batch.isEmpty() && questions.isEmpty()) {
+    private boolean mayFollow() {
+        if (found.isEmpty() || bigOnItsWay) {
             return false;
         }
-        List<Request> requests = new ArrayList<>();
-        batch.ifPresent(part -> requests.add(command.of(part.names(), part.again(), TIMEOUT_MILLIS)));
-        boolean weigh = scripts;
-        questions.forEach(slot -> requests.add(
-                weigh ? SlotCommands.weighedKeys(slot, KEYS_AT_ONCE) : SlotCommands.keys(slot, KEYS_AT_ONCE)));
-        turns++;
-        long begun = System.nanoTime();
-        node.run(requests).onComplete(ended -> {
-            turns--;
-            if (ended.failed()) {
-                end.tryFail(ended.cause());
-                return;
-            }
-            List<NodeReply> replies = ended.result();
-            batch.ifPresent(part -> account(part, replies.get(0), begun));
-            answeredNanos = System.nanoTime();
-            learn(questions, replies.subList(replies.size() - questions.size(), replies.size()), weigh);
-            goOn();
-        });
-        return true;
+        return batches < (isBig(found.getFirst().keys().get(0)) ? 1 : BATCHES_AT_ONCE);
     }
 
-    private Optional<Found> nextBatch() {
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
+    /** Whatever the leader expects: it has had only the first keys of each slot weighed. */
+    private boolean isBig(Weighed key) {
+        long ordered = order.limits().bigKeyBytes();
+        return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (ordered > 0 && key.bytes() > ordered);
+    }
+
+    private void list() {
+        listing = true;
+        lister.next()
+                .onComplete(
+                        slots -> {
+                            listing = false;
+                            slots.forEach(this::add);
+                            goOn();
+                        },
+                        end::tryFail);
+    }
+
+    private void send(Found batch) {
+        batches++;
+        long begun = System.nanoTime();
+        Future<NodeReply> answer = isBig(batch.keys().get(0))
+                ? sendBig(batch)
+                : node.run(command.of(batch.names(), batch.again(), TIMEOUT_MILLIS));
+        answer.onComplete(
+                reply -> {
+                    batches--;
+                    account(batch, reply, begun);
+                    answeredNanos = System.nanoTime();
+                    goOn();
+                },
+                end::tryFail);
+    }
+
+    private Future<NodeReply> sendBig(Found key) {
+        long millis = LEAST_BIG_KEY_MILLIS + key.bytes() / BYTES_PER_MILLI;
+        LOG.info("Moving a key of {} bytes blocks the node for up to {} ms", key.bytes(), millis);
+        bigOnItsWay = true;
+        watch.excuse(millis);
+        return node.run(command.of(key.names(), key.again(), millis)).andThen(ended -> {
+            bigOnItsWay = false;
+            watch.expectAnswers();
+        });
+    }
+
+    private Found nextBatch() {
         long room = BatchSize.MOST_KEYS;
         if (order.limits().maxKeys() > 0) {
             room = Math.min(room, order.limits().maxKeys() - sent);
@@ -152,12 +179,11 @@ final class KeyMover {
         Found next = found.removeFirst();
         int split = fitting(next.keys(), room);
         if (split < next.keys().size()) {
-            found.addFirst(new Found(
-                    next.slot(), next.keys().subList(split, next.keys().size()), next.again()));
-            next = new Found(next.slot(), next.keys().subList(0, split), next.again());
+            found.addFirst(new Found(next.keys().subList(split, next.keys().size()), next.again()));
+            next = new Found(next.keys().subList(0, split), next.again());
         }
         sent += next.keys().size();
-        return Optional.of(next);
+        return next;
     }
 
     private int fitting(List<Weighed> keys, long room) {
@@ -168,18 +194,6 @@ final class KeyMover {
             count++;
         }
         return count;
-    }
-
-    /** With the last of the keys that are known: the node answers when they have gone. */
-    private List<Integer> nextQuestions() {
-        List<Integer> questions = new ArrayList<>();
-        if (found.isEmpty() && !asking) {
-            while (questions.size() < expected && !slots.isEmpty()) {
-                questions.add(slots.removeFirst());
-            }
-            asking = !questions.isEmpty();
-        }
-        return questions;
     }
 
     private void account(Found batch, NodeReply reply, long begunNanos) {
@@ -195,46 +209,24 @@ final class KeyMover {
         long bytes = batch.bytes();
         moved += batch.keys().size();
         movedBytes += bytes;
-        // A turn that was sent behind another one began when that one ended.
+        // A batch that was sent behind another one began when that one ended.
         long micros = (System.nanoTime() - Math.max(begunNanos, answeredNanos)) / 1000;
         longestMicros = Math.max(longestMicros, micros);
-        batchSize.took(bytes, micros, order.limits().maxBlockMillis() * 1000);
+        if (!isBig(batch.keys().get(0))) {
+            batchSize.took(bytes, micros, order.limits().maxBlockMillis() * 1000);
+        }
     }
 
-    private void learn(List<Integer> questions, List<NodeReply> replies, boolean weighed) {
-        if (questions.isEmpty()) {
-            return;
-        }
-        asking = false;
-        if (weighed && replies.stream().anyMatch(NodeReply::isError)) {
-            scripts = false;
-            questions.forEach(slots::addFirst);
-            return;
-        }
-        int keys = 0;
-        for (int i = 0; i < questions.size(); i++) {
-            List<Weighed> some = weighed
-                    ? SlotCommands.weighed(replies.get(i))
-                    : SlotCommands.names(replies.get(i)).stream()
-                            .map(name -> new Weighed(name, UNKNOWN_BYTES))
-                            .toList();
-            add(questions.get(i), some);
-            keys += some.size();
-            if (some.size() >= KEYS_AT_ONCE) {
-                // There may be more: asked again when these have been sent away.
-                slots.addFirst(questions.get(i));
-            }
-        }
-        // So many slots as have about as many keys as may be asked for at once.
-        expected = Math.max(1, Math.min(MOST_SLOTS, KEYS_AT_ONCE * questions.size() / Math.max(1, keys)));
-    }
-
-    private void add(int slot, List<Weighed> some) {
-        Map<Boolean, List<Weighed>> parts =
-                some.stream().collect(Collectors.partitioningBy(one -> leftovers.contains(one.key())));
+    private void add(List<Weighed> some) {
+        some.stream()
+                .filter(this::isBig)
+                .forEach(big -> found.addLast(new Found(List.of(big), leftovers.contains(big.key()))));
+        Map<Boolean, List<Weighed>> parts = some.stream()
+                .filter(one -> !isBig(one))
+                .collect(Collectors.partitioningBy(one -> leftovers.contains(one.key())));
         parts.forEach((again, keys) -> {
             if (!keys.isEmpty()) {
-                found.addLast(new Found(slot, keys, again));
+                found.addLast(new Found(keys, again));
             }
         });
     }

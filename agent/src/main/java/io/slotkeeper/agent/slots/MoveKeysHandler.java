@@ -11,6 +11,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
@@ -38,12 +39,8 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     @Override
     public Future<Outcome> handle(SlotOrder.MoveKeys order, Permit permit) {
         MigrateCommand command = new MigrateCommand(order.target(), credentials);
-        KeyMover mover = new KeyMover(node, command, order, batchSize, leftovers);
-        Future<String> bigOnes = order.limits().bigKeyBytes() > 0
-                ? new BigKeyMover(node, watch, command, order, leftovers).run()
-                : Future.succeededFuture("");
-        return bigOnes.compose(met -> met.isEmpty() ? mover.run() : Future.succeededFuture(met))
-                .compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
+        KeyMover mover = new KeyMover(node, watch, command, order, batchSize, leftovers);
+        return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
     }
 
     private static Future<Outcome> failed(String problem, KeyMover mover) {
@@ -62,6 +59,10 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
                         mover);
             }
             long left = replies.stream().mapToLong(reply -> reply.number()).sum();
+            if (left == 0) {
+                // Some have expired, or had arrived before their batch was interrupted.
+                leftovers.removeIf(key -> order.slots().contains(KeySlot.of(key.getBytes())));
+            }
             MoveFigures figures = mover.figures(left);
             return left > 0
                     ? Future.succeededFuture(Outcome.DONE.with(figures.toMap()))

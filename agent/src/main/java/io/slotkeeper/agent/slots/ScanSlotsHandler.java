@@ -12,7 +12,6 @@ import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,6 +54,9 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
     private static final int MOST_NAME_BYTES = 4 << 20;
     private static final int SAMPLE = 32;
 
+    /** A scan ends so long after its deadline. Not sooner: only a leader that has waited in vain asks for fewer slots next. */
+    private static final long OVERDUE_NANOS = 500_000_000;
+
     private final NodeCommands node;
     private boolean scripts = true;
 
@@ -73,11 +75,12 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         // A replica answers for its primary's keys only when it is asked to.
         return node.run(Request.of("READONLY"))
                 .compose(allowed -> node.run(SlotCommands.count(order.slots())))
-                .compose(counts -> new Scan(order, counts).run());
+                .compose(counts -> new Scan(order, permit, counts).run());
     }
 
     /** One look at some slots. Steps follow each other without a future around the rest: there may be very many. */
     private final class Scan {
+        private final Permit permit;
         private final long bigKeyBytes;
         private final long begunNanos = System.nanoTime();
         private final Promise<Outcome> end = Promise.promise();
@@ -92,7 +95,8 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         private long bytes;
         private long biggest;
 
-        Scan(SlotOrder.ScanSlots order, List<NodeReply> counts) {
+        Scan(SlotOrder.ScanSlots order, Permit permit, List<NodeReply> counts) {
+            this.permit = permit;
             bigKeyBytes = order.bigKeyBytes();
             int[] slots = order.slots().stream().toArray();
             for (int i = 0; i < slots.length; i++) {
@@ -108,7 +112,9 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         }
 
         private void goOn() {
-            if (!listed.isEmpty()) {
+            if (permit.remainingNanos(0) < -OVERDUE_NANOS) {
+                end.complete(Outcome.failed("the keys were not weighed in time"));
+            } else if (!listed.isEmpty()) {
                 weighKeys();
             } else if (!small.isEmpty()) {
                 weighSlots();
@@ -155,8 +161,8 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         private void sample(Counted slot) {
             node.run(SlotCommands.keys(slot.slot(), SAMPLE).keeping(MOST_NAME_BYTES))
                     .onSuccess(reply -> {
-                        int longest = SlotCommands.names(reply).stream()
-                                .mapToInt(Buffer::length)
+                        int longest = reply.elements().stream()
+                                .mapToInt(name -> name.bytes().length)
                                 .reduce(1, Math::max);
                         list(slot, Math.min(MOST_KEYS_PER_SLOT, 1 + MOST_NAME_BYTES / longest));
                     })
@@ -190,7 +196,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
                 });
             } else {
                 ask(
-                        part.keys().stream().map(ScanSlotsHandler::usage).toList(),
+                        part.keys().stream().map(SlotCommands::usage).toList(),
                         replies -> replies.forEach(reply -> add(part.slot(), reply.number(), reply.number())));
             }
         }
@@ -212,10 +218,5 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         Request request = Request.of("EVAL").arg(WEIGH).arg(part.keys().size());
         part.keys().forEach(request::arg);
         return request;
-    }
-
-    /** {@code MEMORY USAGE}, which looks at a few elements of a collection. */
-    static Request usage(byte[] key) {
-        return Request.of("MEMORY").arg("USAGE").arg(key);
     }
 }

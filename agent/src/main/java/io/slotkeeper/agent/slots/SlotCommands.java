@@ -2,26 +2,16 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
 /** {@code CLUSTER} commands about single slots. */
 public final class SlotCommands {
-    /** Replies with every key and its memory. */
-    private static final String WEIGH =
-            "local keys, weighed = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], ARGV[2]), {} "
-                    + "for i = 1, #keys do "
-                    + "weighed[2 * i - 1] = keys[i]; weighed[2 * i] = redis.call('MEMORY', 'USAGE', keys[i]) or 0 "
-                    + "end "
-                    + "return weighed";
-
     /** Slots that one command names. */
     private static final int CHUNK = 1_024;
 
@@ -118,32 +108,9 @@ public final class SlotCommands {
         return requests;
     }
 
-    /** The keys that the answer to {@link #keys} names; none when it is an error. */
-    static List<Buffer> names(NodeReply reply) {
-        List<Buffer> names = new ArrayList<>();
-        for (int i = 0; i < reply.size(); i++) {
-            names.add(Buffer.buffer(reply.element(i).bytes()));
-        }
-        return names;
-    }
-
-    /** A key and the memory that it takes, as far as that is known. */
-    record Weighed(Buffer key, long bytes) {}
-
-    /** What lists some keys of a slot with their memory, for users that may run scripts. */
-    static Request weighedKeys(int slot, int count) {
-        return Request.of("EVAL").arg(WEIGH).arg(0).arg(slot).arg(count);
-    }
-
-    /** The keys that the answer to {@link #weighedKeys} names. */
-    static List<Weighed> weighed(NodeReply reply) {
-        List<Weighed> keys = new ArrayList<>();
-        for (int i = 0; i + 1 < reply.size(); i += 2) {
-            keys.add(new Weighed(
-                    Buffer.buffer(reply.element(i).bytes()),
-                    reply.element(i + 1).number()));
-        }
-        return keys;
+    /** {@code MEMORY USAGE}, which looks at a few elements of a collection. */
+    static Request usage(byte[] key) {
+        return Request.of("MEMORY").arg("USAGE").arg(key);
     }
 
     /** What lists some keys of a slot. */

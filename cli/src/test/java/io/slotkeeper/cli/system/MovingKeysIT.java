@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that a move meets trouble with: copies, no memory, keys that end on the way, keys that are too big. */
 @OnSharedCluster
@@ -162,8 +164,9 @@ class MovingKeysIT {
     }
 
     /** Together they are more than an agent's heap, and short ones are listed first; nothing here would start an agent again that has ended. */
-    @Test
-    void keysWithVeryLongNamesMove(SystemCluster cluster) {
+    @ParameterizedTest(name = "begun by a tool: {0}")
+    @ValueSource(booleans = {false, true})
+    void keysWithVeryLongNamesMove(boolean begun, SystemCluster cluster) {
         String to = other(cluster);
         String each = "local long = string.rep('n', 60000) for i = ARGV[1], ARGV[2] do"
                 + " local name = KEYS[1] .. (1000 + i) .. ((i < 100 or i >= 1100) and '' or long); %s end";
@@ -172,6 +175,11 @@ class MovingKeysIT {
             long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
             forMany(source, each.formatted("redis.call('SET', name, i)"), 1200, 100);
             cluster.awaitReplicated(owner(cluster));
+            if (begun) {
+                try (ByHand tool = new ByHand(cluster, owner(cluster), to)) {
+                    tool.begin(SLOT, 1);
+                }
+            }
             await(cluster, move(cluster, Integer.toString(SLOT), to, ""), "done");
             assertThat(target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(others + 1200);

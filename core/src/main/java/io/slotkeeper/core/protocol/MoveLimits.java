@@ -7,7 +7,7 @@ package io.slotkeeper.core.protocol;
  * @param maxMillis how long to go on before the answer, 1 or more
  * @param maxBlockMillis how long one batch may block the node, 1 or more; batches are adapted to it
  * @param bigKeyBytes a key that takes more memory than this moves alone, with all the time that it needs; 0 when the slots
- *     are known to hold none
+ *     are not expected to hold one
  */
 public record MoveLimits(long maxKeys, long maxMillis, long maxBlockMillis, long bigKeyBytes) {
     /** An order that moves big keys may work for so long before it is given up. */

@@ -1,0 +1,40 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.vertx.core.Future;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** A replica is asked what the keys of some slots weigh. */
+class ScanSlotsIT {
+    private static final Order SCAN = new SlotOrder.ScanSlots(SlotSet.parse("0-99"), 1000);
+    private static final long ORDER_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** Its leader has asked again by then, and the scans would pile up at a node that is too slow for one. */
+    @Test
+    void aScanThatNobodyWaitsForEnds() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
+            harness.formPair();
+            harness.done(1, SCAN);
+            CopySlotsIT.ask(harness, 1, "CONFIG", "RESETSTAT");
+
+            harness.redis.server(1).sigstop();
+            long deadline = System.nanoTime() + ORDER_NANOS;
+            Future<CommandReply> reply = harness.send(1, SCAN, new Guard(harness.term, "s1", 1, deadline));
+            await().until(() -> System.nanoTime() - deadline > ORDER_NANOS);
+            harness.redis.server(1).sigcont();
+
+            assertThat(AgentHarness.get(reply).result()).isNotEqualTo(CommandReply.Result.DONE);
+            assertThat((String) CopySlotsIT.ask(harness, 1, "INFO", "commandstats"))
+                    .doesNotContain("cmdstat_eval");
+        }
+    }
+}
