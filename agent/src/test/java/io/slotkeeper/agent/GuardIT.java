@@ -88,6 +88,26 @@ class GuardIT {
         }
     }
 
+    /** Before any leader has lifted its fence. The view in the answer is read in one pipeline with the takeover. */
+    @Test
+    void aFormerPrimaryTakesWritesWithItsTakeover() {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
+            harness.formPair();
+            harness.await(0, report -> report.guarding().guards());
+            harness.granting = false;
+            AgentHarness.get(harness.agents.get(1).stop());
+            harness.awaitView(0, NodeView::fenced);
+            CopySlotsIT.ask(harness, 1, "CLUSTER", "FAILOVER", "TAKEOVER");
+            harness.awaitView(0, view -> view.fenced() && view.role() == NodeRole.REPLICA);
+
+            CommandReply reply = harness.promoted(
+                    0, new Order.Promote(SlotSet.all(), 0, harness.view(1).runId(), LeaseTiming.ofLease(10_000)));
+
+            assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
+            assertThat(reply.report().view().orElseThrow().fenced()).isFalse();
+        }
+    }
+
     @Test
     void stoppedNodeIsKilledOnlyAsTheProcessThatIsMeant() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1)) {

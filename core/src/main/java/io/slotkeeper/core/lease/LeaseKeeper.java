@@ -106,7 +106,7 @@ public final class LeaseKeeper {
         } else if (event instanceof LeaseEvent.NodeGone) {
             gone();
         } else if (event instanceof LeaseEvent.Promoted promoted) {
-            promoted(promoted);
+            promoted(promoted, now);
         } else if (event instanceof LeaseEvent.FenceOrdered ordered) {
             orderedFence(ordered.epoch());
         } else if (event instanceof LeaseEvent.UnfenceOrdered) {
@@ -269,7 +269,7 @@ public final class LeaseKeeper {
      * Only the newest order counts. The leader takes the right for over a lease after that one was answered, whatever of
      * the earlier ones the network still brings.
      */
-    private void promoted(LeaseEvent.Promoted promoted) {
+    private void promoted(LeaseEvent.Promoted promoted, long now) {
         Guard guard = promoted.guard();
         boolean overtaken = promotion
                 .filter(last -> last.term() == guard.term() && last.notAfterNanos() - guard.notAfterNanos() >= 0)
@@ -282,6 +282,10 @@ public final class LeaseKeeper {
             alone = false;
             endorsements.replicas(List.of());
             holdUntil(promoted.readNanos() + timing.leaseNanos());
+            if (!primary && !fencedByOrder && !pause.isOn() && isValid(now)) {
+                // A former primary that has just come back: its fence goes before the takeover, not after it.
+                unfence();
+            }
         }
     }
 

@@ -167,6 +167,31 @@ class LeaseKeeperTest extends KeptNode {
         assertThat(tick(1100)).contains(new LeaseEffect.Fence());
     }
 
+    @Test
+    void aFormerPrimaryLosesItsOwnFenceBeforeItTakesOver() {
+        followFenced();
+
+        assertThat(step(promotion(1100, 3000), 1100)).containsExactly(new LeaseEffect.Unfence());
+        primary("x", 1105);
+        assertThat(tick(2100)).as("when that lease is over").contains(new LeaseEffect.Fence());
+    }
+
+    @Test
+    void butNotThatOfALeader() {
+        followFenced();
+        step(new LeaseEvent.FenceOrdered(1), 1060);
+
+        assertThat(step(promotion(1100, 3000), 1100)).isEmpty();
+    }
+
+    private void followFenced() {
+        primary("x", 0);
+        grant(1, "x", 0, 10);
+        assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+        step(new LeaseEvent.FenceEnded(true), 1005);
+        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, true, false), 1050);
+    }
+
     /** The leader had an answer to the newest one, and counts from there. */
     @Test
     void aPromotionThatComesOnceMoreProlongsNothing() {
