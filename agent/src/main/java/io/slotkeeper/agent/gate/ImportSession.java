@@ -46,10 +46,11 @@ final class ImportSession {
     private static final Pattern CONFIRMED = Pattern.compile(":[1-9]\\d*");
 
     /** Stand for {@code WAIT} among the commands that were sent. */
-    private static final RestoreCommand WAITED_FOR = new RestoreCommand("WAIT", Buffer.buffer(), Fingerprint.NONE);
+    private static final RestoreCommand WAITED_FOR =
+            new RestoreCommand("WAIT", Buffer.buffer(), false, Fingerprint.NONE);
 
     private static final RestoreCommand NOBODY_WAITED_FOR =
-            new RestoreCommand("WAIT", Buffer.buffer("0"), Fingerprint.NONE);
+            new RestoreCommand("WAIT", Buffer.buffer("0"), false, Fingerprint.NONE);
 
     private final NetSocket source;
     private final NetSocket node;
@@ -233,7 +234,7 @@ final class ImportSession {
 
     /** The node holds another copy of the key. */
     private Future<String> judge(RestoreCommand command, String busy) {
-        if (command.key().length() == 0) {
+        if (command.nameless()) {
             return Future.succeededFuture(busy);
         }
         Optional<KnownCopies.Copy> known = copies.known(command.key());

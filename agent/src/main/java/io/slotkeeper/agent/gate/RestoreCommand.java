@@ -7,12 +7,17 @@ import java.util.Locale;
  * One command that a source sends while it migrates keys. Of the payload only what tells it apart is kept.
  *
  * @param name as the source sent it
- * @param key first argument, empty when there is none
+ * @param key of a {@code RESTORE}; empty for other commands
+ * @param nameless the key is too long to be kept, and stands here as an empty one
  * @param print of the payload; {@link Fingerprint#NONE} when there is none
  */
-record RestoreCommand(String name, Buffer key, Fingerprint print) {
+record RestoreCommand(String name, Buffer key, boolean nameless, Fingerprint print) {
     /** Whether it brings a key. */
     boolean isRestore() {
+        return isRestore(name);
+    }
+
+    static boolean isRestore(String name) {
         return name.toUpperCase(Locale.ROOT).startsWith("RESTORE");
     }
 }

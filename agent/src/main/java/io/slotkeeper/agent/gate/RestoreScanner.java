@@ -13,8 +13,10 @@ import java.util.function.Consumer;
  * whoever reaches this host. For one connection.
  */
 final class RestoreScanner implements CommandScanner.Listener {
-    /** Longest name or key that is kept; a key that is longer is not known by name. */
-    private static final int KEPT = 1 << 20;
+    private static final int LONGEST_NAME = 64;
+
+    /** A longer one is not known by name. A node that wants a password hangs up on whoever announces so much without. */
+    private static final int LONGEST_KEY = 1 << 20;
 
     private static final int NAME = 0;
     private static final int KEY = 1;
@@ -33,6 +35,8 @@ final class RestoreScanner implements CommandScanner.Listener {
     /** Grows as the bytes come: anybody can announce many. */
     private Buffer kept = Buffer.buffer(0);
 
+    private boolean keeps;
+    private boolean nameless;
     private String name = "";
     private Buffer key = Buffer.buffer();
     private Fingerprint print = Fingerprint.NONE;
@@ -66,6 +70,9 @@ final class RestoreScanner implements CommandScanner.Listener {
         length = bytes;
         begun = false;
         tail = 0;
+        keeps = index == NAME
+                ? bytes <= LONGEST_NAME
+                : index == KEY && bytes <= LONGEST_KEY && RestoreCommand.isRestore(name);
         if (index <= KEY) {
             kept = Buffer.buffer(0);
         }
@@ -77,7 +84,7 @@ final class RestoreScanner implements CommandScanner.Listener {
             type = bytes[from] & 0xff;
             begun = true;
         }
-        if (argument <= KEY && length <= KEPT) {
+        if (keeps) {
             kept.appendBytes(bytes, from, count);
         }
         // The last two and eight bytes, big-endian, whatever chunks they come in.
@@ -98,6 +105,7 @@ final class RestoreScanner implements CommandScanner.Listener {
             print = Fingerprint.NONE;
         } else if (argument == KEY) {
             key = kept;
+            nameless = length > LONGEST_KEY;
         } else if (argument == PAYLOAD && length >= Fingerprint.FOOTER) {
             print = new Fingerprint(type, length, format, tail);
         }
@@ -105,6 +113,6 @@ final class RestoreScanner implements CommandScanner.Listener {
 
     @Override
     public void commandEnds() {
-        commands.accept(new RestoreCommand(name, key, print));
+        commands.accept(new RestoreCommand(name, key, nameless, print));
     }
 }
