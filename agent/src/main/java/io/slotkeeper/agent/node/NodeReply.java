@@ -14,14 +14,8 @@ public final class NodeReply {
     private final byte[] bytes;
     private final List<NodeReply> elements;
     private final String error;
-    private final boolean cut;
 
     private NodeReply(byte[] bytes, List<NodeReply> elements, String error) {
-        this(bytes, elements, error, false);
-    }
-
-    private NodeReply(byte[] bytes, List<NodeReply> elements, String error, boolean cut) {
-        this.cut = cut;
         this.bytes = bytes;
         this.elements = elements;
         this.error = error;
@@ -34,10 +28,6 @@ public final class NodeReply {
 
     static NodeReply of(List<NodeReply> elements) {
         return new NodeReply(NO_BYTES, elements, "");
-    }
-
-    static NodeReply beginningWith(List<NodeReply> elements) {
-        return new NodeReply(NO_BYTES, elements, "", true);
     }
 
     public static NodeReply error(String text) {
@@ -93,11 +83,6 @@ public final class NodeReply {
     /** The elements of an array, none for anything else. */
     public List<NodeReply> elements() {
         return elements;
-    }
-
-    /** Whether it is an array whose end was dropped, see {@link Request#keeping}. */
-    public boolean isCut() {
-        return cut;
     }
 
     /** An element of an array. */

@@ -36,7 +36,6 @@ final class ReplyDecoder {
         final List<NodeReply> elements = new ArrayList<>();
         long missing;
         long room;
-        boolean cut;
 
         OpenArray(long size, long keptBytes) {
             missing = size;
@@ -48,13 +47,7 @@ final class ReplyDecoder {
             if (room > 0) {
                 room -= element.bytes().length;
                 elements.add(element);
-            } else {
-                cut = true;
             }
-        }
-
-        NodeReply reply() {
-            return cut ? NodeReply.beginningWith(elements) : NodeReply.of(elements);
         }
     }
 
@@ -182,7 +175,7 @@ final class ReplyDecoder {
             if (array.missing > 0) {
                 return;
             }
-            reply = arrays.pop().reply();
+            reply = NodeReply.of(arrays.pop().elements);
         }
         replies.accept(reply);
     }

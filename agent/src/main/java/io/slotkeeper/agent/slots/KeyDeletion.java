@@ -4,14 +4,11 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Deletes the keys of slots that the node imports, a few at a time, so that it serves its clients in between. Steps follow each other without a
@@ -23,24 +20,10 @@ final class KeyDeletion {
 
     private static final Request ASKING = NodeRequests.of("ASKING");
 
-    private final NodeCommands holder;
+    private final KeyLister lister;
     private final Eraser eraser;
-    private final Deque<Holding> left;
     private final long untilNanos;
     private final Promise<Boolean> end = Promise.promise();
-    private final ListSize listSize = new ListSize(KEYS_AT_ONCE);
-
-    /** A slot and how many keys it holds. */
-    record Holding(int slot, long keys) {
-        /** Those that hold any, by the answers to {@link SlotCommands#count}. */
-        static List<Holding> of(SlotSet slots, List<NodeReply> counts) {
-            int[] all = slots.stream().toArray();
-            return IntStream.range(0, all.length)
-                    .mapToObj(i -> new Holding(all[i], counts.get(i).number()))
-                    .filter(slot -> slot.keys() > 0)
-                    .toList();
-        }
-    }
 
     /** Deletes keys that are listed slot by slot. */
     interface Eraser {
@@ -48,9 +31,8 @@ final class KeyDeletion {
     }
 
     private KeyDeletion(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
-        this.holder = holder;
+        this.lister = new KeyLister(holder, slots, KEYS_AT_ONCE);
         this.eraser = eraser;
-        this.left = new ArrayDeque<>(slots);
         this.untilNanos = untilNanos;
     }
 
@@ -72,33 +54,14 @@ final class KeyDeletion {
 
     private void goOn() {
         boolean inTime = System.nanoTime() - untilNanos <= 0;
-        if (inTime && !left.isEmpty()) {
-            holder.run(nextLists()).compose(this::erase).onComplete(deleted -> goOn(), end::fail);
+        if (inTime && lister.hasNext()) {
+            lister.next().compose(this::erase).onComplete(deleted -> goOn(), end::fail);
         } else {
             end.complete(inTime);
         }
     }
 
-    private List<Request> nextLists() {
-        List<Request> lists = new ArrayList<>();
-        long room = listSize.keys();
-        while (room > 0 && !left.isEmpty()) {
-            Holding held = left.remove();
-            lists.add(SlotCommands.keys(held.slot(), (int) room));
-            if (held.keys() > room) {
-                left.addFirst(new Holding(held.slot(), held.keys() - room));
-            }
-            room -= held.keys();
-        }
-        return lists;
-    }
-
-    private Future<?> erase(List<NodeReply> lists) {
-        listSize.saw(lists);
-        List<List<NodeReply>> slots = lists.stream()
-                .map(NodeReply::elements)
-                .filter(names -> !names.isEmpty())
-                .toList();
+    private Future<?> erase(List<List<NodeReply>> slots) {
         return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
     }
 

@@ -3,7 +3,8 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.slots.KeyLister.Weighed;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.vertx.core.Future;
@@ -41,10 +42,7 @@ final class KeyMover {
     private final MigrateCommand command;
     private final SlotOrder.MoveKeys order;
     private final BatchSize batchSize;
-    /**
-     * Keys of batches that were interrupted: the target may hold copies of them. The node still holds them itself, so it has sent no
-     * client to the target for them, and its own are the ones that count.
-     */
+    private final Permit permit;
     private final Set<Buffer> leftovers;
 
     private final KeyLister lister;
@@ -67,30 +65,34 @@ final class KeyMover {
     private long longestMicros;
 
     /** Keys of one slot that are to be moved; or moved again. */
-    private record Found(List<Weighed> keys, boolean again) {
+    private record Found(List<WeighedKey> keys, boolean again) {
         List<Buffer> names() {
-            return keys.stream().map(Weighed::key).toList();
+            return keys.stream().map(WeighedKey::key).toList();
         }
 
         long bytes() {
-            return keys.stream().mapToLong(Weighed::bytes).sum();
+            return keys.stream().mapToLong(WeighedKey::bytes).sum();
         }
     }
 
-    KeyMover(
-            NodeCommands node,
-            NodeWatch watch,
-            MigrateCommand command,
-            SlotOrder.MoveKeys order,
-            BatchSize batchSize,
-            Set<Buffer> leftovers) {
-        this.node = node;
-        this.watch = watch;
+    /**
+     * The node, and what is known of it from one order to the next.
+     *
+     * @param watch is told when the node will be silent for long
+     * @param leftovers keys of batches that were interrupted: the target may hold copies of them. The node still holds them itself, so it has sent no
+     *     client to the target for them, and its own are the ones that count
+     */
+    record Source(NodeCommands node, NodeWatch watch, BatchSize batchSize, Set<Buffer> leftovers) {}
+
+    KeyMover(Source source, MigrateCommand command, SlotOrder.MoveKeys order, Permit permit, List<Holding> slots) {
+        this.node = source.node();
+        this.watch = source.watch();
+        this.batchSize = source.batchSize();
+        this.leftovers = source.leftovers();
         this.command = command;
         this.order = order;
-        this.batchSize = batchSize;
-        this.leftovers = leftovers;
-        this.lister = new KeyLister(node, order.slots());
+        this.permit = permit;
+        this.lister = new KeyLister(node, slots, BatchSize.MOST_KEYS);
     }
 
     /** Completes with what went wrong, empty when nothing did. Fails when the node is lost. */
@@ -105,7 +107,7 @@ final class KeyMover {
             send(nextBatch());
         }
         // Behind the last of the keys that are known: the node answers when they have gone.
-        if (!isOver() && found.isEmpty() && !listing && lister.hasSlotsLeft()) {
+        if (!isOver() && found.isEmpty() && !listing && lister.hasNext()) {
             list();
         }
         if (batches == 0 && !listing) {
@@ -114,9 +116,15 @@ final class KeyMover {
     }
 
     private boolean isOver() {
-        boolean late = System.nanoTime() - startNanos >= order.limits().maxMillis() * 1_000_000;
+        // A slow node gets on too.
+        boolean late =
+                sent > 0 && System.nanoTime() - startNanos >= order.limits().maxMillis() * 1_000_000;
         boolean enough = order.limits().maxKeys() > 0 && sent >= order.limits().maxKeys();
-        return late || enough || !problem.isEmpty() || end.future().isComplete();
+        return late
+                || enough
+                || permit.refusal().isPresent()
+                || !problem.isEmpty()
+                || end.future().isComplete();
     }
 
     private boolean mayFollow() {
@@ -127,7 +135,7 @@ final class KeyMover {
     }
 
     /** Whatever the leader expects: it has had only the first keys of each slot weighed. */
-    private boolean isBig(Weighed key) {
+    private boolean isBig(WeighedKey key) {
         long ordered = order.limits().bigKeyBytes();
         return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (ordered > 0 && key.bytes() > ordered);
     }
@@ -135,13 +143,17 @@ final class KeyMover {
     private void list() {
         listing = true;
         lister.next()
+                .compose(slots -> Future.all(slots.stream().map(this::weigh).toList()))
                 .onComplete(
-                        slots -> {
+                        weighed -> {
                             listing = false;
-                            slots.forEach(this::add);
                             goOn();
                         },
                         end::tryFail);
+    }
+
+    private Future<?> weigh(List<NodeReply> names) {
+        return WeighedKey.weigh(node, names).onSuccess(this::add);
     }
 
     private void send(Found batch) {
@@ -186,7 +198,7 @@ final class KeyMover {
         return next;
     }
 
-    private int fitting(List<Weighed> keys, long room) {
+    private int fitting(List<WeighedKey> keys, long room) {
         long bytes = keys.get(0).bytes();
         int count = 1;
         while (count < Math.min(room, keys.size()) && bytes + keys.get(count).bytes() <= batchSize.bytes()) {
@@ -217,11 +229,11 @@ final class KeyMover {
         }
     }
 
-    private void add(List<Weighed> some) {
+    private void add(List<WeighedKey> some) {
         some.stream()
                 .filter(this::isBig)
                 .forEach(big -> found.addLast(new Found(List.of(big), leftovers.contains(big.key()))));
-        Map<Boolean, List<Weighed>> parts = some.stream()
+        Map<Boolean, List<WeighedKey>> parts = some.stream()
                 .filter(one -> !isBig(one))
                 .collect(Collectors.partitioningBy(one -> leftovers.contains(one.key())));
         parts.forEach((again, keys) -> {

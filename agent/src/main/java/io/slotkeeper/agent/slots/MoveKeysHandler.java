@@ -9,14 +9,13 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Moves keys out of the node until its time or its bound is over, or none is left. Then the node's replicas must have
@@ -24,14 +23,12 @@ import java.util.Set;
  */
 public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     private final NodeCommands node;
-    private final NodeWatch watch;
     private final Optional<Credentials> credentials;
-    private final BatchSize batchSize = new BatchSize();
-    private final Set<Buffer> leftovers = new HashSet<>();
+    private final KeyMover.Source source;
 
     /** @param watch is told when the node will be silent for long */
     public MoveKeysHandler(NodeCommands node, NodeWatch watch, Optional<Credentials> credentials) {
-        this.watch = watch;
+        this.source = new KeyMover.Source(node, watch, new BatchSize(), new HashSet<>());
         this.node = node;
         this.credentials = credentials;
     }
@@ -39,8 +36,10 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     @Override
     public Future<Outcome> handle(SlotOrder.MoveKeys order, Permit permit) {
         MigrateCommand command = new MigrateCommand(order.target(), credentials);
-        KeyMover mover = new KeyMover(node, watch, command, order, batchSize, leftovers);
-        return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
+        return node.run(SlotCommands.count(order.slots())).compose(counts -> {
+            KeyMover mover = new KeyMover(source, command, order, permit, Holding.of(order.slots(), counts));
+            return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
+        });
     }
 
     private static Future<Outcome> failed(String problem, KeyMover mover) {
@@ -61,7 +60,7 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
             long left = replies.stream().mapToLong(reply -> reply.number()).sum();
             if (left == 0) {
                 // Some have expired, or had arrived before their batch was interrupted.
-                leftovers.removeIf(key -> order.slots().contains(KeySlot.of(key.getBytes())));
+                source.leftovers().removeIf(key -> order.slots().contains(KeySlot.of(key.getBytes())));
             }
             MoveFigures figures = mover.figures(left);
             return left > 0

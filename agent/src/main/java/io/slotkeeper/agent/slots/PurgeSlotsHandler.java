@@ -12,7 +12,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.KeyDeletion.Holding;
+import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.agent.slots.SlotLanes.Saying;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.OpenSlotGroup;

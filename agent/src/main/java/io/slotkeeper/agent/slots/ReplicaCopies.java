@@ -9,7 +9,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.agent.slots.KeyDeletion.Holding;
+import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;

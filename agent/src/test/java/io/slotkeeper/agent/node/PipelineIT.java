@@ -65,7 +65,6 @@ class PipelineIT {
         List<NodeReply> replies = talk(node -> node.run(lists));
 
         assertThat(replies).map(NodeReply::size).containsExactly(2, 3);
-        assertThat(replies).map(NodeReply::isCut).containsExactly(true, false);
     }
 
     @Test

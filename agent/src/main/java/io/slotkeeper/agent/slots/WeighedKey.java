@@ -1,0 +1,33 @@
+package io.slotkeeper.agent.slots;
+
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.Request;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A key and the memory that it takes. */
+record WeighedKey(Buffer key, long bytes) {
+    /** What a value is taken to need where it cannot be weighed. */
+    private static final long UNKNOWN_BYTES = 4096;
+
+    /** Keys also leave a node that only imports their slot. */
+    private static final Request ASKING = Request.of("ASKING");
+
+    /** Asks the node. Not by a script: not every user may run one, and a big key must not be missed. */
+    static Future<List<WeighedKey>> weigh(NodeCommands node, List<NodeReply> names) {
+        return node.run(names.stream()
+                        .flatMap(name -> Stream.of(ASKING, SlotCommands.usage(name.bytes())))
+                        .toList())
+                .map(replies -> IntStream.range(0, names.size())
+                        .mapToObj(i -> of(names.get(i).bytes(), replies.get(2 * i + 1)))
+                        .toList());
+    }
+
+    private static WeighedKey of(byte[] name, NodeReply usage) {
+        return new WeighedKey(Buffer.buffer(name), usage.isAbsent() ? name.length + UNKNOWN_BYTES : usage.number());
+    }
+}
