@@ -27,6 +27,9 @@ import redis.clients.jedis.exceptions.JedisException;
 class GuardIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 
+    /** A node that stands still for a moment while it is fenced is not killed for that. */
+    private static final LeaseTiming PATIENT = new LeaseTiming(1000, 400, 1000, 10);
+
     @Test
     void endorsementsOfTheReplicasAgentCarryOnWithoutAnyLease() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
@@ -43,6 +46,7 @@ class GuardIT {
     @Test
     void primaryWithoutLeaseAndEndorsementIsFencedUntilItHasALeaseAgain() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
+            harness.lease = PATIENT;
             harness.formPair();
             AgentHarness.get(harness.agents.get(1).stop());
             harness.granting = false;
@@ -92,6 +96,7 @@ class GuardIT {
     @Test
     void aFormerPrimaryTakesWritesWithItsTakeover() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
+            harness.lease = PATIENT;
             harness.formPair();
             harness.await(0, report -> report.guarding().guards());
             harness.granting = false;
