@@ -53,7 +53,15 @@ class UpgradeIT {
             for (String part : parts) {
                 cluster.replace(part, next, words);
                 cluster.awaitHealthy();
-                COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
+                assertThat(load.history().errors())
+                        .as("until %s was replaced", part)
+                        .isEmpty();
+                for (String id : COORDINATORS) {
+                    Promote.bySwitchover(cluster.rest(id), "s1");
+                    assertThat(load.history().errors())
+                            .as("until the switchover by %s, after %s was replaced", id, part)
+                            .isEmpty();
+                }
             }
             load.awaitMore(100, SystemCluster.SOON);
             assertUnharmed(cluster, load);
