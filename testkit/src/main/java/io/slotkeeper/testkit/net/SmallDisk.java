@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,7 @@ public final class SmallDisk implements AutoCloseable {
     private static final String MOUNTED = "mounted";
     private static final Path MOUNT_POINT = Path.of("/mnt");
     private static final String FILLER = "filler";
+    private static final int FILL_ATTEMPTS = 5;
 
     private final Process holder;
 
@@ -65,17 +67,26 @@ public final class SmallDisk implements AutoCloseable {
         return Path.of("/proc/" + holder.pid() + "/root" + MOUNT_POINT);
     }
 
-    /** Takes all space that is left. */
+    /** Takes all space that is left, also what others give back as they find the disk full. */
     public void fill() {
+        fill(FILL_ATTEMPTS);
+    }
+
+    private void fill(int attemptsLeft) {
         byte[] block = new byte[1 << 12];
-        try (OutputStream filler = Files.newOutputStream(path().resolve(FILLER))) {
+        try (OutputStream filler =
+                Files.newOutputStream(path().resolve(FILLER), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (true) {
                 filler.write(block);
             }
         } catch (IOException e) {
-            if (freeBytes() >= block.length) {
+            if (freeBytes() < block.length) {
+                return;
+            }
+            if (attemptsLeft == 1) {
                 throw new UncheckedIOException("the disk at " + path() + " cannot be filled", e);
             }
+            fill(attemptsLeft - 1);
         }
     }
 
