@@ -16,6 +16,11 @@ public final class ErrorReply {
 
     private ErrorReply() {}
 
+    /** Whether the node closes the connection behind this reply: the next command on it would get no answer. */
+    public static boolean endsConnection(String message) {
+        return message != null && message.startsWith(DEMOTED);
+    }
+
     /** Whether the command has not run, and the same may succeed in a moment. */
     public static boolean isPassing(String message) {
         return message != null

@@ -2,7 +2,6 @@ package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
@@ -19,7 +18,6 @@ import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
-import io.slotkeeper.testkit.RedisServer;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.RedisOptions;
@@ -30,53 +28,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The adapters at a primary and its replica, where the test decides what the nodes do and what the coordinator tells of it. */
-class AdaptersIT {
-    private static final Duration SOON = Duration.ofSeconds(20);
-
-    private static NativeCluster cluster;
-
-    private RedisServer primary;
-    private RedisServer replica;
-    private ScriptedCoordinator coordinator;
-    private SlotMapSubscription slots;
-
-    @BeforeAll
-    static void start() {
-        cluster = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofMinutes(1));
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
-
-    @BeforeEach
-    void subscribe() throws InterruptedException {
-        cluster.awaitHealthy(SOON);
-        primary = cluster.primaryOf(0);
-        replica = cluster.servers().get(1 - cluster.servers().indexOf(primary));
-        coordinator = new ScriptedCoordinator(inMap(primary), inMap(replica));
-        slots = SlotMapSubscription.to(Coordinators.at(coordinator.address()));
-        assertThat(slots.awaitMap(SOON).shards()).hasSize(1);
-    }
-
-    @AfterEach
-    void unsubscribe() {
-        slots.close();
-        coordinator.close();
-    }
-
+/** How the adapters find the node of a command or a subscription. */
+class AdaptersIT extends AdaptersAtAShard {
     @Test
     void jedisSendsACommandWithoutAKeyAgainOnlyIfItMay() {
         try (RedisClusterClient careful = jedis(slots, Resend.READS);
@@ -146,25 +106,49 @@ class AdaptersIT {
         }
     }
 
+    @Test
+    void aListenerOfJedisThatThrowsLeavesNoSubscribedConnectionInThePool() {
+        assumeShardChannels();
+        JedisShardedPubSub listener = new JedisShardedPubSub() {
+            @Override
+            public void onSSubscribe(String channel, int count) {
+                throw new IllegalStateException("of the application");
+            }
+        };
+        try (RedisClusterClient redis = jedis(slots, Resend.READS)) {
+            redis.set("k", "its own");
+            assertThatThrownBy(() -> ShardedSubscription.follow(slots, redis, listener, "news"))
+                    .hasMessage("of the application");
+            run(primary, "SPUBLISH", "news", "no value");
+
+            assertThat(redis.get("k")).isEqualTo("its own");
+        }
+    }
+
+    @Test
+    void jedisSubscribesAtAPrimaryOfThePushedMap() {
+        CompletableFuture<Object> receivers = new CompletableFuture<>();
+        JedisPubSub listener = new JedisPubSub() {
+            @Override
+            public void onSubscribe(String channel, int count) {
+                receivers.complete(run(replica, "PUBLISH", channel, "who is here?"));
+                unsubscribe();
+            }
+        };
+        try (RedisClusterClient redis = jedis(slots, Resend.READS)) {
+            switchOver();
+
+            redis.subscribe(listener, "news");
+
+            assertThat(receivers).isCompletedWithValue(1L);
+        }
+    }
+
     /** After it has told its map. */
     private static void lose(ScriptedCoordinator lost, SlotMapSubscription subscription) {
         Await.until(SOON, () -> "a map", subscription::live);
         lost.close();
         Await.until(SOON, () -> "the end of the stream", () -> !subscription.live());
-    }
-
-    private void promoteReplica() {
-        try (RedisProbe node = new RedisProbe(replica.address())) {
-            node.command("CLUSTER", "FAILOVER", "TAKEOVER");
-        }
-    }
-
-    private void assumeShardChannels() {
-        try (RedisProbe node = new RedisProbe(primary.address())) {
-            assumeThat(node.info("redis_version"))
-                    .as("a Redis that knows SSUBSCRIBE")
-                    .doesNotStartWith("6.");
-        }
     }
 
     @Test
@@ -212,19 +196,6 @@ class AdaptersIT {
             after.run();
         } finally {
             primary.sigcont();
-        }
-    }
-
-    private RedisClusterClient jedis(SlotMapSubscription following, Resend resend) {
-        return JedisAdapter.following(following, Set.of(primary.address()))
-                .withPolicy(RetryPolicy.DEFAULT.withResend(resend))
-                .builder()
-                .build();
-    }
-
-    private static String inMap(RedisServer server) {
-        try (RedisProbe node = new RedisProbe(server.address())) {
-            return ScriptedCoordinator.node(node.nodeId(), server.address());
         }
     }
 }

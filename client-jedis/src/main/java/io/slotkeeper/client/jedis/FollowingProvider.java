@@ -67,7 +67,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     /** As the nodes that the application named tell them; empty if they do not. */
     private List<String> idsOfNodes() {
-        try (Connection node = getConnection()) {
+        try (Connection node = super.getConnection()) {
             Object ranges = node.executeCommand(new CommandArguments(Protocol.Command.CLUSTER).add("SLOTS"));
             // Of each range: first slot, last slot, then nodes with address, port, id.
             return ((List<?>) ranges)
@@ -99,6 +99,30 @@ final class FollowingProvider extends ClusterConnectionProvider {
     @Override
     public Connection getConnection(HostAndPort node) {
         return node != null ? poolOf(node).getResource() : super.getConnection(node);
+    }
+
+    /** For subscriptions. Jedis' own list of primaries stays what it was while maps are pushed. */
+    @Override
+    public Connection getConnection() {
+        List<ConnectionPool> primaries =
+                new ArrayList<>(isPushed() ? getPrimaryNodes().values() : List.of());
+        Collections.shuffle(primaries);
+        return primaries.stream()
+                .flatMap(pool -> answering(pool).stream())
+                .findFirst()
+                .orElseGet(super::getConnection);
+    }
+
+    private static Optional<Connection> answering(ConnectionPool pool) {
+        Optional<Connection> connection = Optional.empty();
+        try {
+            connection = Optional.of(pool.getResource());
+            connection.get().ping();
+            return connection;
+        } catch (JedisException e) {
+            connection.ifPresent(Connection::close);
+            return Optional.empty();
+        }
     }
 
     /** Whether the next thread would have to wait for a connection to this node. */

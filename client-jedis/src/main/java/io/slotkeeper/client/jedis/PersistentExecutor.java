@@ -114,6 +114,11 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         } catch (JedisMovedDataException e) {
             nodes.renewSlotCache(connection);
             throw e;
+        } catch (JedisDataException e) {
+            if (ErrorReply.endsConnection(e.getMessage())) {
+                connection.setBroken();
+            }
+            throw e;
         } finally {
             underWay.end(connection);
         }
@@ -124,6 +129,11 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         JedisException failure = first;
         SlotMap known = failedBy;
         for (int redirections = 0; ; ) {
+            if (ErrorReply.endsConnection(failure.getMessage())) {
+                // It has blocked there: what failed before is over.
+                waiting = nodes.waiting();
+                redirections = 0;
+            }
             JedisRedirectionException redirection = null;
             if (failure instanceof JedisRedirectionException elsewhere && ++redirections <= MANY_REDIRECTIONS) {
                 redirection = elsewhere;

@@ -44,8 +44,13 @@ public final class ShardedSubscription {
             underWay.begin(connection);
             try {
                 listener.proceed(connection, channels);
-                return hasMoved(connection, channels[0]);
+                return !Thread.currentThread().isInterrupted() && hasMoved(connection, channels[0]);
             } finally {
+                if (listener.isSubscribed()) {
+                    // Whoever got it from the pool would take messages for answers, and answers for those of later
+                    // commands.
+                    connection.setBroken();
+                }
                 underWay.end(connection);
             }
         } catch (JedisRedirectionException e) {

@@ -7,6 +7,7 @@ import io.lettuce.core.cluster.PartitionException;
 import io.lettuce.core.protocol.CommandWrapper;
 import io.lettuce.core.protocol.ReadOnlyCommands;
 import io.lettuce.core.protocol.RedisCommand;
+import io.netty.channel.Channel;
 import io.slotkeeper.client.ErrorReply;
 import java.io.IOException;
 import java.util.Arrays;
@@ -20,7 +21,10 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private static final long LONGEST_PAUSE_MILLIS = 100;
 
     private final PatientConnection<K, V> connection;
-    private volatile boolean unanswered;
+
+    /** On which its answer is due; null while none is. */
+    private volatile Channel awaited;
+
     private long failingSince;
     private long pause = FIRST_PAUSE_MILLIS;
 
@@ -30,13 +34,18 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     }
 
     /** It is on its way to a node. */
-    void sent() {
-        unanswered = true;
+    void sent(Channel channel) {
+        awaited = channel;
+    }
+
+    /** Not after it was redirected or sent again. */
+    boolean awaitsAnswerOn(Channel channel) {
+        return channel.equals(awaited) && !isDone();
     }
 
     /** The connection on which it was sent has gone before the answer came. */
     void connectionLost() {
-        if (unanswered && !isDone() && !mayRunTwice()) {
+        if (awaited != null && !isDone() && !mayRunTwice()) {
             super.completeExceptionally(new OutcomeUnknownException(
                     "the connection broke before " + getType() + " was answered: it may have run, or not"));
         }
@@ -45,8 +54,12 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Called with the answer, and with errors of nodes. */
     @Override
     public void complete() {
-        unanswered = false;
+        awaited = null;
         String error = getOutput() == null ? null : getOutput().getError();
+        if (ErrorReply.endsConnection(error)) {
+            // It has blocked there: what failed before is over.
+            failingSince = 0;
+        }
         if (error != null && isPassing(error) && again()) {
             return;
         }
@@ -58,7 +71,7 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     public boolean completeExceptionally(Throwable failure) {
         if (failure instanceof PartitionException) {
             // A node has redirected it, and Lettuce does not know the other one yet: it has not run.
-            unanswered = false;
+            awaited = null;
         }
         return (isOfTheConnection(failure) && outlivesConnection()) || super.completeExceptionally(failure);
     }
@@ -105,7 +118,7 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
         if (getOutput() != null) {
             getOutput().setError((String) null);
         }
-        unanswered = false;
+        awaited = null;
         connection.dispatchLater(this, pause);
         pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
         return true;

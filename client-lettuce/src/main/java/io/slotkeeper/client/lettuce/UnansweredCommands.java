@@ -47,22 +47,22 @@ final class UnansweredCommands extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) throws Exception {
         if (message instanceof RedisCommand<?, ?, ?> command) {
-            remember(command);
+            remember(ctx.channel(), command);
         } else if (message instanceof Collection<?> batch) {
             batch.stream()
                     .filter(RedisCommand.class::isInstance)
-                    .forEach(command -> remember((RedisCommand<?, ?, ?>) command));
+                    .forEach(command -> remember(ctx.channel(), (RedisCommand<?, ?, ?>) command));
         }
         super.write(ctx, message, promise);
     }
 
-    private void remember(RedisCommand<?, ?, ?> command) {
-        while (!sent.isEmpty() && sent.peek().isDone()) {
+    private void remember(Channel channel, RedisCommand<?, ?, ?> command) {
+        while (!sent.isEmpty() && !sent.peek().awaitsAnswerOn(channel)) {
             sent.remove();
         }
         PatientCommand<?, ?, ?> patient = CommandWrapper.unwrap(command, PatientCommand.class);
         if (patient != null) {
-            patient.sent();
+            patient.sent(channel);
             sent.add(patient);
         } else {
             abandoned.sent(command);
@@ -71,7 +71,7 @@ final class UnansweredCommands extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        sent.forEach(PatientCommand::connectionLost);
+        sent.stream().filter(command -> command.awaitsAnswerOn(ctx.channel())).forEach(PatientCommand::connectionLost);
         sent.clear();
         super.channelInactive(ctx);
     }

@@ -12,6 +12,7 @@ import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.protocol.DefaultEndpoint;
 import io.lettuce.core.protocol.RedisCommand;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMapSubscription;
@@ -76,7 +77,7 @@ class PatientCommandTest {
 
     @Test
     void itsOutcomeIsUnknownWhenItWasSentBefore() {
-        ((PatientCommand<?, ?, ?>) connection.dispatch(increment)).sent();
+        ((PatientCommand<?, ?, ?>) connection.dispatch(increment)).sent(new EmbeddedChannel());
 
         lostNode.close();
 

@@ -1,6 +1,5 @@
 package io.slotkeeper.client.vertx;
 
-import io.slotkeeper.client.ErrorReply;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
@@ -11,14 +10,16 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
-import io.vertx.redis.client.Response;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Requests of one slot, sent until they have an answer: asks replicas first if reads may go there, follows redirections, waits for the next map while the primary is away or refuses,
@@ -27,8 +28,6 @@ import java.util.function.Function;
 final class Attempts<T> {
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 100;
-    /** Vert.x makes an error reply of a connection that ends, though no node has answered. */
-    private static final String CLOSED = "CONNECTION_CLOSED";
     /** More redirections than a move needs: nodes disagree for a moment. */
     private static final int MANY_REDIRECTIONS = 3;
 
@@ -38,7 +37,10 @@ final class Attempts<T> {
     private final Function<RedisConnection, Future<T>> operation;
     private final ContextInternal context;
     private final Promise<T> answer;
-    private final long begun = System.nanoTime();
+
+    /** Patience counts from the first failure: a command may have blocked for any time before. */
+    private OptionalLong failingSince = OptionalLong.empty();
+
     private long pause = FIRST_PAUSE_MILLIS;
     private int redirections;
     private Deque<Node> replicas = new ArrayDeque<>();
@@ -77,17 +79,17 @@ final class Attempts<T> {
         SlotMap map = client.slots().map();
         if (!client.slots().live()) {
             // Nobody says who serves the slot now: Vert.x finds out.
-            send(map, client.nodes().finding(), Optional.empty());
+            send(map, client.nodes()::finding, Optional.empty());
             return;
         }
         if (!replicas.isEmpty()) {
-            send(map, client.nodes().at(replicas.remove().address()), Optional.of(Command.READONLY));
+            send(map, () -> client.nodes().at(replicas.remove().address()), Optional.of(Command.READONLY));
             return;
         }
         Optional<Shard> shard = map.shardOf(slot);
         Optional<Node> primary = shard.filter(owner -> !owner.failingOver()).flatMap(Shard::primary);
         if (primary.isPresent()) {
-            send(map, client.nodes().at(primary.get().address()), Optional.empty());
+            send(map, () -> client.nodes().at(primary.get().address()), Optional.empty());
         } else {
             expectFailover();
             later(map, new IllegalStateException("slot " + slot + " has no primary"));
@@ -95,56 +97,86 @@ final class Attempts<T> {
     }
 
     /** @param first what the node must hear before */
-    private void send(SlotMap map, Redis node, Optional<Command> first) {
-        node.connect().onComplete(connected -> {
-            if (connected.failed()) {
-                expectFailover();
-                later(map, connected.cause());
-                return;
-            }
-            RedisConnection connection = connected.result();
-            // Its answer is not waited for: if the node refuses it, it refuses the rest as well.
-            first.map(Request::cmd).ifPresent(connection::send);
-            operation.apply(connection).onComplete(done -> {
-                // Back to the pool of the node's client, which notices by itself when it is broken.
-                connection.close();
-                if (done.succeeded()) {
-                    answer.tryComplete(done.result());
-                } else {
-                    failed(map, done.cause());
-                }
-            });
-        });
+    private void send(SlotMap map, Supplier<Redis> node, Optional<Command> first) {
+        try {
+            node.get()
+                    .connect()
+                    .onSuccess(connection -> send(map, connection, first))
+                    .onFailure(cause -> {
+                        expectFailover();
+                        later(map, cause);
+                    });
+        } catch (IllegalStateException | IllegalArgumentException closedOrNoAddress) {
+            answer.tryFail(closedOrNoAddress);
+        }
+    }
+
+    private void send(SlotMap map, RedisConnection connection, Optional<Command> first) {
+        // Its answer is not waited for: if the node refuses it, it refuses the rest as well.
+        first.map(Request::cmd).ifPresent(connection::send);
+
+        operation
+                .apply(connection)
+                .recover(cause -> awaitEnd(connection, cause))
+                .onComplete(done -> {
+                    // Back to the pool of the node's client, which notices by itself when it is broken.
+                    connection.close();
+                    if (done.succeeded()) {
+                        answer.tryComplete(done.result());
+                    } else {
+                        failed(map, done.cause());
+                    }
+                });
+    }
+
+    /** A connection that the node is closing would get the next command, whose outcome would be unknown then. */
+    private Future<T> awaitEnd(RedisConnection connection, Throwable cause) {
+        return FailedAttempt.of(cause).endsConnection()
+                ? connection.send(Request.cmd(Command.PING)).transform(ended -> Future.failedFuture(cause))
+                : Future.failedFuture(cause);
     }
 
     private void failed(SlotMap map, Throwable cause) {
-        String text = String.valueOf(cause.getMessage());
-        boolean answered = cause instanceof Response && !text.equals(CLOSED);
-        boolean redirected = answered && (text.startsWith("MOVED ") || text.startsWith("ASK "));
-        if (answered && !redirected && !ErrorReply.isPassing(text)) {
+        FailedAttempt failure = FailedAttempt.of(cause);
+        if (failure.endsConnection()) {
+            // It has blocked there: what failed before is over.
+            failingSince = OptionalLong.empty();
+            redirections = 0;
+        }
+        // ASK is about one command: other keys of a batch may still be at the node. That waits until the slot has
+        // moved.
+        Optional<String> redirection =
+                failure.redirection().filter(text -> requests.size() == 1 || !text.startsWith("ASK "));
+        if (failure.isFinal()) {
             answer.tryFail(cause);
-        } else if ((!answered || requests.size() > 1) && !mayRunTwice()) {
-            // Of a batch, some may have run before the others were refused.
+        } else if (!maySendAgain(failure)) {
             answer.tryFail(new OutcomeUnknownException(
-                    "no answer to " + requests.get(0).command() + " (" + text + "): it may have run, or not", cause));
-        } else if (redirected && ++redirections <= MANY_REDIRECTIONS) {
-            String address = client.slots().map().targetOf(text.substring(text.lastIndexOf(' ') + 1));
-            send(
-                    map,
-                    client.nodes().at(address),
-                    text.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
+                    "no answer to " + requests.get(0).command() + " (" + cause.getMessage()
+                            + "): it may have run, or not",
+                    cause));
+        } else if (redirection.isPresent() && ++redirections <= MANY_REDIRECTIONS) {
+            follow(map, redirection.get());
         } else {
-            if (!answered) {
+            if (failure.broken()) {
                 expectFailover();
             }
             later(map, cause);
         }
     }
 
-    private boolean mayRunTwice() {
-        return requests.stream()
-                .allMatch(
-                        request -> Requests.mayRunTwice(request, client.policy().resend()));
+    private void follow(SlotMap map, String redirection) {
+        String address = client.slots().map().targetOf(redirection.substring(redirection.lastIndexOf(' ') + 1));
+        send(
+                map,
+                () -> client.nodes().at(address),
+                redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
+    }
+
+    /** Of a batch, some may have run before the others were refused. */
+    private boolean maySendAgain(FailedAttempt failure) {
+        return IntStream.range(0, requests.size())
+                .allMatch(i -> failure.wasRefused(i)
+                        || Requests.mayRunTwice(requests.get(i), client.policy().resend()));
     }
 
     /** The node is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
@@ -159,7 +191,9 @@ final class Attempts<T> {
             attempt();
             return;
         }
-        if (System.nanoTime() - begun >= client.policy().patience().toNanos()) {
+        failingSince = OptionalLong.of(failingSince.orElseGet(System::nanoTime));
+        if (System.nanoTime() - failingSince.getAsLong()
+                >= client.policy().patience().toNanos()) {
             answer.tryFail(cause);
             return;
         }

@@ -25,6 +25,8 @@ final class NodeClients {
     /** A node that still lives sends its clients to the new primary within some milliseconds. */
     private static final long GRACE_MILLIS = 100;
 
+    private static final int DEFAULT_PORT = 6379;
+
     private final Vertx vertx;
     private final SlotMapSubscription slots;
     private final RedisOptions options;
@@ -32,6 +34,7 @@ final class NodeClients {
     private final Map<String, Redis> clients = new ConcurrentHashMap<>();
     private final Consumer<SlotMap> following = this::follow;
     private SlotMap map;
+    private boolean closed;
 
     /** Null until it is needed. */
     private Redis finding;
@@ -47,13 +50,26 @@ final class NodeClients {
         }
     }
 
-    /** The client of a node. */
+    /** The client of a node. Throws {@link IllegalStateException} after {@link #close}, as {@link #finding} does. */
     Redis at(String address) {
+        Redis known = clients.get(address);
+        return known != null ? known : add(address);
+    }
+
+    private synchronized Redis add(String address) {
+        requireOpen();
         return clients.computeIfAbsent(address, this::create);
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("the client is closed");
+        }
     }
 
     /** A client that finds the nodes by itself. All its requests may wait for any node, so it ends with each primary that is lost. */
     synchronized Redis finding() {
+        requireOpen();
         if (finding == null) {
             finding = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
         }
@@ -62,15 +78,22 @@ final class NodeClients {
 
     /** The address that the application gave. */
     String first() {
-        return example.getHost() + ":" + example.getPort();
+        return example.getHost() + ":" + (example.getPort() < 0 ? DEFAULT_PORT : example.getPort());
     }
 
     /** A client of its own, for what occupies a connection; to be closed by the caller. */
     Redis create(String address) {
-        // Scheme and login are those of the address that the application gave.
+        return Redis.createClient(vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(example, address))));
+    }
+
+    /** With scheme and login of the example. Redis writes IPv6 addresses without brackets. */
+    static String endpoint(URI example, String address) {
+        int colon = address.lastIndexOf(':');
+        boolean bare = address.indexOf(':') < colon && !address.startsWith("[");
+        String place = bare ? "[" + address.substring(0, colon) + "]" + address.substring(colon) : address;
         String user = example.getRawUserInfo() == null ? "" : example.getRawUserInfo() + "@";
-        return Redis.createClient(
-                vertx, new RedisOptions(options).setEndpoints(List.of(example.getScheme() + "://" + user + address)));
+        String query = example.getRawQuery() == null ? "" : "?" + example.getRawQuery();
+        return example.getScheme() + "://" + user + place + query;
     }
 
     private synchronized void follow(SlotMap next) {
@@ -99,6 +122,8 @@ final class NodeClients {
         List<Future<Void>> closing = Stream.concat(clients.values().stream(), Stream.ofNullable(finding))
                 .map(Redis::close)
                 .toList();
+        closed = true;
+        clients.clear();
         return Future.join(closing).mapEmpty();
     }
 }
