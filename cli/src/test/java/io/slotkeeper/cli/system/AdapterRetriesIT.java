@@ -133,7 +133,7 @@ class AdapterRetriesIT extends AdaptersAtAShard {
 
     @Test
     void aBatchIsNotSentAgainWhenAWriteOfItHasRun() {
-        FollowingRedis redis = redis(RetryPolicy.DEFAULT);
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withResend(Resend.EVERYTHING));
         Request refused = cmd(Command.EVAL, "return redis.error_reply('TRYAGAIN later')", 1, "count");
 
         assertUnknown(text(redis.batch(List.of(cmd(Command.INCR, "count"), refused))));

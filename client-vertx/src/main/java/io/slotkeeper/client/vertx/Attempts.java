@@ -172,11 +172,13 @@ final class Attempts<T> {
                 redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
     }
 
-    /** Of a batch, some may have run before the others were refused. */
+    /** Of a batch, some have run before the others were refused. After a write, its reads would get other answers the next time. */
     private boolean maySendAgain(FailedAttempt failure) {
         return IntStream.range(0, requests.size())
-                .allMatch(i -> failure.wasRefused(i)
-                        || Requests.mayRunTwice(requests.get(i), client.policy().resend()));
+                .filter(i -> !failure.wasRefused(i))
+                .mapToObj(requests::get)
+                .allMatch(request -> (failure.broken() || Requests.isReadOnly(request))
+                        && Requests.mayRunTwice(request, client.policy().resend()));
     }
 
     /** The node is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
