@@ -110,7 +110,7 @@ class ReplicaAcksIT {
     }
 
     private void start(RedisBinary binary) {
-        String debugging = binary.major() >= 7 ? "enable-debug-command local" : "";
+        String debugging = binary.debugLine();
         harness = new AgentHarness(
                 binary, 2, options -> options.withPersistence(false).withLine(debugging));
         // An agent that never had a lease fences nothing, however busy the machine is.

@@ -1,6 +1,7 @@
 package io.slotkeeper.bus;
 
 import io.slotkeeper.testkit.JavaCommand;
+import io.slotkeeper.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -67,10 +68,8 @@ final class ChildJvm implements AutoCloseable {
     }
 
     /** Sends a signal by name, such as {@code STOP}. */
-    void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                .start()
-                .waitFor();
+    void signal(String name) {
+        Signals.send(name, process.pid());
     }
 
     /** SIGKILL; returns when the process is gone. */

@@ -17,9 +17,13 @@ final class EmbeddedRedis {
 
     /** The extracted executable; extracted again only when its size differs from the library's. */
     static Path extract() {
+        return extract(cacheDirectory());
+    }
+
+    static Path extract(Path directory) {
         String resource = resourceName();
         try {
-            Path directory = cacheDirectory();
+
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Path target = directory.resolve(resource);
@@ -30,7 +34,7 @@ final class EmbeddedRedis {
             return target;
         } catch (IOException e) {
             throw new RedisProcessException(
-                    "The embedded redis-server cannot be extracted to " + cacheDirectory() + ": " + e
+                    "The embedded redis-server cannot be extracted to " + directory + ": " + e
                             + ". Make the directory writable, set SLOTKEEPER_CACHE_DIR, or install redis-server.",
                     e);
         }

@@ -124,6 +124,16 @@ public record RedisBinary(Path path, String version, Origin origin) {
         return RedisVersionProbe.isValkey(path);
     }
 
+    /** Whether it knows {@code FUNCTION}; the embedded one does not. */
+    public boolean hasFunctions() {
+        return major() >= 7;
+    }
+
+    /** The line of {@code redis.conf} that allows {@code DEBUG} to clients of the same host; empty where none is needed. */
+    public String debugLine() {
+        return major() >= 7 ? "enable-debug-command local" : "";
+    }
+
     /** Whether it was built with TLS. */
     public boolean hasTls() {
         return RedisVersionProbe.hasTls(path);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Sends signals the JDK has no method for, with kill(1). */
+/** Sends signals the JDK has no method for, by the shell's own {@code kill}: slim images have no other. */
 public final class Signals {
     private static final long SIGINT_BIT = 1L << 1;
 
@@ -38,7 +38,7 @@ public final class Signals {
      */
     public static void send(String signal, long pid) {
         try {
-            Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
+            Process kill = new ProcessBuilder("sh", "-c", "kill -s \"$0\" \"$1\"", signal, Long.toString(pid))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -47,7 +47,7 @@ public final class Signals {
                         + ": the process has ended or belongs to another user.");
             }
         } catch (IOException e) {
-            throw new RedisProcessException("kill(1) cannot be run. Install procps or util-linux.", e);
+            throw new RedisProcessException("sh cannot be run.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RedisProcessException("interrupted while sending SIG" + signal + " to pid " + pid, e);

@@ -31,15 +31,17 @@ class RedisBinaryIT {
         }
     }
 
+    /** Not the one in the cache, which other tests run at this moment. */
     @Test
-    void anExtractedBinaryIsUsedAgainAndADamagedOneReplaced() throws Exception {
-        Path file = RedisBinary.embedded().path();
+    void anExtractedBinaryIsUsedAgainAndADamagedOneReplaced(@TempDir Path cache) throws Exception {
+        Path file = EmbeddedRedis.extract(cache);
         var before = Files.getLastModifiedTime(file);
-        assertThat(RedisBinary.embedded().path()).isEqualTo(file);
+        assertThat(EmbeddedRedis.extract(cache)).isEqualTo(file);
         assertThat(Files.getLastModifiedTime(file)).isEqualTo(before);
-        Files.delete(file);
         Files.writeString(file, "half");
-        assertThat(RedisBinary.embedded().version()).startsWith("6.2.");
+        assertThat(EmbeddedRedis.extract(cache))
+                .isExecutable()
+                .hasSameBinaryContentAs(RedisBinary.embedded().path());
     }
 
     @Test

@@ -30,7 +30,7 @@ public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean p
 
     /** What a node needs for its values to be compared: a debug command. */
     public RedisServerOptions debuggable(RedisServerOptions options) {
-        return binary.major() >= 7 ? options.withLine("enable-debug-command local") : options;
+        return options.withLine(binary.debugLine());
     }
 
     /** How many nodes. */

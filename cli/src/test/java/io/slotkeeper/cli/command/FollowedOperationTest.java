@@ -79,9 +79,7 @@ class FollowedOperationTest {
             CompletableFuture<CommandRun> run = CompletableFuture.supplyAsync(
                     () -> CommandRun.of("operations", "4", "--follow", "--coordinator", coordinator.url()));
             Awaitility.await().until(() -> coordinator.requests().size() > 2);
-            String self = Long.toString(ProcessHandle.current().pid());
-            assertThat(new ProcessBuilder("kill", "-INT", self).start().waitFor())
-                    .isZero();
+            Signals.send("INT", ProcessHandle.current().pid());
             assertThat(run).succeedsWithin(Duration.ofSeconds(5)).satisfies(stopped -> {
                 assertThat(stopped.code()).isEqualTo(ExitCode.INTERRUPTED.code());
                 assertThat(stopped.err()).contains("Stopped watching. Operation 4 goes on");

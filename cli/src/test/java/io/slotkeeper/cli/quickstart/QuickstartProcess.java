@@ -139,11 +139,7 @@ final class QuickstartProcess implements AutoCloseable {
 
     /** SIGINT, as Ctrl-C sends it. */
     void interrupt() {
-        try {
-            new ProcessBuilder("kill", "-INT", Long.toString(process.pid())).start();
-        } catch (IOException e) {
-            throw new UncheckedIOException("kill(1) cannot be run", e);
-        }
+        Signals.send("INT", process.pid());
     }
 
     /** SIGTERM. */

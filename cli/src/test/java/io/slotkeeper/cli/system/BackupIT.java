@@ -7,6 +7,7 @@ import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.testkit.HashTags;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,11 +50,7 @@ class BackupIT {
         try (SlotData data = new SlotData(cluster.addresses()).fill("saved", slots(), 4, 1)) {
             int bigSlot = 100;
             fill(cluster, bigSlot);
-            cluster.shards().forEach(shard -> {
-                try (RedisProbe probe = cluster.probe(cluster.primary(shard))) {
-                    probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY);
-                }
-            });
+            whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
             assertThat(cluster.cli("settings", "set", "slowlog-max-len", "77").code())
                     .isZero();
             try (WriteLoad load = cluster.load(2)) {
@@ -80,11 +78,8 @@ class BackupIT {
                 assertThat(restored.code()).as(restored.toString()).isZero();
                 assertThat(other.cli("settings", "list").out()).contains("slowlog-max-len 77");
                 assertThat(data.differencesAt(other.addresses())).isEmpty();
-                for (String shard : other.shards()) {
-                    try (RedisProbe probe = other.probe(other.primary(shard))) {
-                        assertThat(probe.command("FCALL", "answer", "0")).isEqualTo(42L);
-                    }
-                }
+                whereFunctionsRun(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
+                        .isEqualTo(42L));
                 goOnWithChosenKeys(other, backup, data, bigSlot);
             }
         } finally {
@@ -141,12 +136,22 @@ class BackupIT {
     }
 
     private static void clear(SystemCluster cluster) {
-        cluster.shards().forEach(shard -> {
+        whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "DELETE", "backed_up"));
+        atPrimaries(cluster, probe -> probe.command("FLUSHALL"));
+    }
+
+    private static void whereFunctionsRun(SystemCluster cluster, Consumer<RedisProbe> action) {
+        if (RedisBinary.find().hasFunctions()) {
+            atPrimaries(cluster, action);
+        }
+    }
+
+    private static void atPrimaries(SystemCluster cluster, Consumer<RedisProbe> action) {
+        for (String shard : cluster.shards()) {
             try (RedisProbe probe = cluster.probe(cluster.primary(shard))) {
-                probe.command("FUNCTION", "DELETE", "backed_up");
-                probe.command("FLUSHALL");
+                action.accept(probe);
             }
-        });
+        }
     }
 
     /** A new primary that lacks the last writes holds the very values that were to be replaced. */

@@ -26,9 +26,7 @@ final class ClusterChecks {
 
     static void assertServes(SystemCluster cluster, int shards, int replicas) {
         assertShape(cluster, shards, replicas);
-        if (redisCliInstalled()) {
-            assertCleanForRedisCli(cluster);
-        }
+        assertCleanForRedisCli(cluster);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(200, SystemCluster.SOON);
             History history = load.stop();
@@ -105,6 +103,9 @@ final class ClusterChecks {
 
     /** The same, in the eyes of one node. */
     static void assertCleanForRedisCli(SystemCluster cluster, HostAndPort node) {
+        if (!redisCliInstalled()) {
+            return;
+        }
         try {
             List<String> words = new ArrayList<>(List.of("redis-cli", "--cluster", "check", node.toString()));
             cluster.tls().ifPresent(files -> {

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.cli.CommandRun;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +127,9 @@ class DeclarationsIT {
                 .contains("app", "~app:* +@all")
                 .doesNotContain("#");
 
-        everyShardHasTheFunctions(cluster, heir);
+        if (RedisBinary.find().hasFunctions()) {
+            everyShardHasTheFunctions(cluster, heir);
+        }
 
         assertThat(run(cluster, "users", "remove", "app").code()).isZero();
         assertThat(logsIn(cluster, heir, "two")).isFalse();

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.cli.backup.LossWatch;
 import io.slotkeeper.cli.backup.RestoreTarget;
@@ -12,6 +13,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.testkit.WriteLoad;
@@ -194,6 +196,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     /** It may hold more keys than there are by now: what was written since it died counts. */
     @Test
     void aFormerPrimaryWithAnOldDumpTakesNothingBack() {
+        assumeTrue(RedisBinary.find().hasFunctions(), "on Redis 6.2 nothing says that the dump is older");
         String former = cluster.primary("s2");
         String heir = cluster.replicas("s2").get(0);
         write(600);

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.system;
 
 import io.slotkeeper.cli.SlotkeeperJvm;
 import io.slotkeeper.testkit.ProcessReaper;
+import io.slotkeeper.testkit.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -184,17 +185,7 @@ final class JavaProcess implements AutoCloseable {
     }
 
     private void signal(String name) {
-        try {
-            Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
-            if (!kill.waitFor(5, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new AssertionError("SIG" + name + " could not be sent to pid " + process.pid());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("kill(1) cannot be run", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while sending a signal", e);
-        }
+        Signals.send(name, process.pid());
     }
 
     @Override
