@@ -7,8 +7,15 @@ public interface Guardian extends PromotionGuardian {
     /** A leader has the node fenced: only a leader may lift that. Called before the node is told. */
     void fencedByOrder(long epoch);
 
-    /** A leader has writes paused: when that time has passed without {@link #writesResumed}, the node is fenced. */
-    void writesPaused(long untilNanos);
+    /** By how much the server's own pause is to be longer than usual. */
+    long pauseGraceNanos();
+
+    /**
+     * A leader has writes paused: when that time has passed without {@link #writesResumed}, the node is fenced.
+     *
+     * @param unpause ends the rest of the grace then
+     */
+    void writesPaused(long untilNanos, long graceNanos, Runnable unpause);
 
     /** A leader has the pause ended. */
     void writesResumed();

@@ -23,6 +23,8 @@ final class WritePause {
     private long endsAt = System.nanoTime();
     /** Grows with every order to pause or to go on: what was asked for an earlier one counts no more. */
     private long rounds;
+    /** A pause was confirmed, and nobody has ordered its end. */
+    private boolean reliedOn;
 
     WritePause(NodeWatch node, Polling polling, Guardian guardian) {
         this.node = node;
@@ -43,7 +45,8 @@ final class WritePause {
     private Future<Outcome> pause(Order.PauseWrites order, long round, long lastNanos) {
         long askedNanos = System.nanoTime();
         long nanos = order.millis() * 1_000_000;
-        String longer = Long.toString(order.millis() + Order.PauseWrites.OUTLASTS_MILLIS);
+        long grace = guardian.pauseGraceNanos();
+        String longer = Long.toString(order.millis() + grace / 1_000_000 + Order.PauseWrites.OUTLASTS_MILLIS);
         return node.runAndRead(
                         List.of(NodeRequests.of("CLIENT", "PAUSE", longer, "WRITE"), NodeRequests.INFO_REPLICATION))
                 .compose(replies -> {
@@ -60,14 +63,26 @@ final class WritePause {
                     }
                     if (System.nanoTime() - askedNanos <= nanos / LATE_SHARE) {
                         endsAt = askedNanos + nanos;
-                        guardian.writesPaused(endsAt);
+                        reliedOn = true;
+                        guardian.writesPaused(endsAt, grace, () -> endGrace(round));
                         return Future.succeededFuture(
                                 Outcome.doneAt(info.offset()).read());
                     }
-                    return System.nanoTime() - lastNanos < 0
-                            ? pause(order, round, lastNanos)
-                            : unpause().compose(resumed -> failed("the node was too busy to pause writes in time"));
+                    return System.nanoTime() - lastNanos < 0 ? pause(order, round, lastNanos) : giveUp();
                 });
+    }
+
+    /** An earlier pause goes on: it may stand for slots that the log has given away. */
+    private Future<Outcome> giveUp() {
+        Future<Outcome> tooLate = failed("the node was too busy to pause writes in time");
+        return reliedOn ? tooLate : unpause().compose(resumed -> tooLate);
+    }
+
+    /** If that fails, the pause ends by itself. */
+    private void endGrace(long round) {
+        if (round == rounds) {
+            node.run(NodeRequests.of("CLIENT", "UNPAUSE"));
+        }
     }
 
     private static Future<Outcome> failed(String why) {
@@ -97,6 +112,7 @@ final class WritePause {
 
     private Future<Outcome> unpause() {
         rounds++;
+        reliedOn = false;
         guardian.writesResumed();
         return node.runAndRead(List.of(NodeRequests.of("CLIENT", "UNPAUSE")))
                 .map(replies -> Outcome.ofReplies(replies).read());

@@ -68,6 +68,7 @@ public final class LeaseGuard implements Guardian {
     /** The last process that this agent has killed by itself. */
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
 
+    private Runnable unpause = () -> {};
     private long timer = -1;
     private boolean stopped;
     private long releasedNanos = Long.MIN_VALUE;
@@ -184,8 +185,14 @@ public final class LeaseGuard implements Guardian {
     }
 
     @Override
-    public void writesPaused(long untilNanos) {
-        step(new LeaseEvent.WritesPaused(untilNanos));
+    public long pauseGraceNanos() {
+        return keeper.pauseGraceNanos();
+    }
+
+    @Override
+    public void writesPaused(long untilNanos, long graceNanos, Runnable unpause) {
+        this.unpause = unpause;
+        step(new LeaseEvent.WritesPaused(untilNanos, graceNanos));
     }
 
     @Override
@@ -242,6 +249,8 @@ public final class LeaseGuard implements Guardian {
         } else if (effect instanceof LeaseEffect.Unfence) {
             LOG.info("The node may accept writes again");
             unfence();
+        } else if (effect instanceof LeaseEffect.Unpause) {
+            unpause.run();
         } else if (effect instanceof LeaseEffect.Examine examine) {
             node.process()
                     .waitedNanos(examine.runId())

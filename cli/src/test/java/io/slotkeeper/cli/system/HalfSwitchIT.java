@@ -11,15 +11,21 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * The source has given a slot away, and the target has not taken it. No signal meets the moment between their two {@code EXEC}, so the
@@ -41,13 +47,13 @@ class HalfSwitchIT implements PrintLogs.Source {
         DIES_WITH_THE_SOURCE
     }
 
-    private void start(RedisBinary server) {
-        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, 1)
+    private void start(RedisBinary server, int replicas) {
+        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, replicas)
                 .withBinary(server)
                 .withCoordinatorFlags("--migrate-atomic")
                 .inOneJvm());
-        fill(cluster.primary("s1"), MOVING);
-        fill(cluster.primary("s2"), STAYING);
+        fill(cluster.primary("s1"), MOVING, replicas);
+        fill(cluster.primary("s2"), STAYING, replicas);
     }
 
     @AfterEach
@@ -67,7 +73,7 @@ class HalfSwitchIT implements PrintLogs.Source {
     void theMoveEndsWithAllKeys(Fate fate) {
         RedisBinary binary = RedisBinary.find();
         assumeTrue(binary.major() >= 7 && !binary.isValkey(), "needs Redis 7 or later, to deny a subcommand");
-        start(binary);
+        start(binary, 1);
         String source = cluster.primary("s1");
         String target = cluster.primary("s2");
         String replica = cluster.replicas("s2").get(0);
@@ -89,7 +95,7 @@ class HalfSwitchIT implements PrintLogs.Source {
     void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
         assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
-        start(server.orElseThrow());
+        start(server.orElseThrow(), 1);
         for (String shard : List.of("s2", "s1")) {
             CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
             assertThat(moved.code()).as(moved.toString()).isZero();
@@ -110,6 +116,40 @@ class HalfSwitchIT implements PrintLogs.Source {
         assertEndsWithAllKeys(operation);
     }
 
+    /** On Redis 8 where there is one: that ends when it loses slots by gossip while its writes are paused. */
+    @Test
+    void aSourceWithoutReplicasSurvivesASlowReadThatOutlastsItsPause() {
+        RedisBinary server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey())
+                .orElseGet(RedisBinary::find);
+        assumeTrue(server.major() >= 7 && !server.isValkey(), "needs Redis 7 or later, to deny a subcommand");
+        start(server, 0);
+        String source = cluster.primary("s1");
+        fill(source, keysOf(0), 0);
+        try (RedisProbe to = cluster.probe(cluster.primary("s2"));
+                Jedis reader = new Jedis(
+                        cluster.server(source).address(),
+                        DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
+            String operation = beginToMove(to);
+            to.command("ACL", "SETUSER", "default", "-cluster|bumpepoch", "-cluster|setslot");
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
+
+            Future<?> slow = CompletableFuture.runAsync(
+                    () -> reader.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", "5"));
+            Await.until(SystemCluster.SOON, () -> "a busy source", () -> !cluster.rest()
+                    .get("/v1/nodes/" + source)
+                    .path("process")
+                    .asText()
+                    .equals("up"));
+            to.command("ACL", "SETUSER", "default", "+@all");
+
+            assertThat(slow).succeedsWithin(SystemCluster.SOON);
+            assertEndsWithAllKeys(operation);
+            assertThat(reader.mget(keysOf(0).toArray(String[]::new))).isEqualTo(keysOf(0));
+            fill(source, keysOf(1), 0);
+        }
+    }
+
     private void assertEndsWithAllKeys(String operation) {
         Await.until(
                 SystemCluster.SOON,
@@ -128,7 +168,7 @@ class HalfSwitchIT implements PrintLogs.Source {
     }
 
     /** Each key holds its name. */
-    private void fill(String agent, List<String> keys) {
+    private void fill(String agent, List<String> keys, long replicas) {
         try (RedisProbe node = cluster.probe(agent)) {
             Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, key));
             String[] words = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
@@ -137,8 +177,9 @@ class HalfSwitchIT implements PrintLogs.Source {
                     .atMost(SystemCluster.SOON)
                     .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
                     .until(() -> node.command(words).equals("OK"));
-            Await.until(SystemCluster.SOON, () -> "the replica of " + agent, () -> node.command("WAIT", "1", "500")
-                    .equals(1L));
+            Await.until(SystemCluster.SOON, () -> "the replica of " + agent, () -> node.command(
+                            "WAIT", Long.toString(replicas), "500")
+                    .equals(replicas));
         }
     }
 

@@ -193,6 +193,7 @@ final class SystemOptions implements Cloneable {
             RedisServerOptions options = places.host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
                     .orElse(defaults)
+                    .withLine(binary.debugLine())
                     .withPersistence(appendOnly || defaults.persistent());
             RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options;
             RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);

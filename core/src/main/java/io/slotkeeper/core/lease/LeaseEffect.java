@@ -37,6 +37,9 @@ public sealed interface LeaseEffect {
     /** Kill this process: it did not confirm its fence in time. */
     record Kill(String runId, KillReason reason) implements LeaseEffect {}
 
+    /** End the server's own pause, unless a new one has been ordered: a fence has taken its place. */
+    record Unpause() implements LeaseEffect {}
+
     /** Let the node take writes again. */
     record Unfence() implements LeaseEffect {}
 

@@ -38,8 +38,16 @@ public sealed interface LeaseEvent {
     /** The leader had the node fenced, by an order of that shard epoch: only a later order of a leader may lift that. */
     record FenceOrdered(long epoch) implements LeaseEvent {}
 
-    /** The leader had the node's writes paused; when that time has come without another word, the node must be fenced. */
-    record WritesPaused(long untilNanos) implements LeaseEvent {}
+    /**
+     * The leader had the node's writes paused; when that time has come without another word, the node must be fenced.
+     *
+     * @param graceNanos by which the server's own pause was made longer: see {@link LeaseKeeper#pauseGraceNanos}
+     */
+    record WritesPaused(long untilNanos, long graceNanos) implements LeaseEvent {
+        public WritesPaused(long untilNanos) {
+            this(untilNanos, 0);
+        }
+    }
 
     /** The leader had the pause ended. */
     record WritesResumed() implements LeaseEvent {}

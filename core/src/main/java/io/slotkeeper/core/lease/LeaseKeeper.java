@@ -144,7 +144,7 @@ public final class LeaseKeeper {
 
     private void pauseChanged(LeaseEvent event) {
         if (event instanceof LeaseEvent.WritesPaused ordered) {
-            pause.begin(ordered.untilNanos());
+            pause.begin(ordered.untilNanos(), ordered.graceNanos());
         } else if (event instanceof LeaseEvent.WritesResumed) {
             pause.end();
             if (fencedByPause) {
@@ -176,6 +176,14 @@ public final class LeaseKeeper {
     /** Whether the node is fenced once its right to serve is over: see the class. */
     public boolean guards() {
         return guards;
+    }
+
+    /**
+     * By how much the server's own pause is to be longer than usual. So long it is not killed for a fence that it does not confirm; the price is
+     * that writes wait as long if the agent dies.
+     */
+    public long pauseGraceNanos() {
+        return alone ? Order.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
     }
 
     /** The durations that it counts with. */
@@ -237,6 +245,7 @@ public final class LeaseKeeper {
         node = seen.id();
         primary = seen.primary();
         if (!primary) {
+            endGrace(now);
             pause.lapse();
         }
     }
@@ -338,11 +347,21 @@ public final class LeaseKeeper {
             fence(now);
             return;
         }
+        if (fencing.isConfirmed() || fencedByPause) {
+            endGrace(now);
+        }
         fencedByPause = !fencedByOrder;
         fencedByOrder = true;
         fencing.end();
         pause.lapse();
         wasValid = false;
+    }
+
+    /** For a node that takes no writes anyway. */
+    private void endGrace(long now) {
+        if (pause.hasGrace(now)) {
+            effects.add(new LeaseEffect.Unpause());
+        }
     }
 
     private void wakeAt(long nanos) {
@@ -406,7 +425,7 @@ public final class LeaseKeeper {
     private void fence(long now) {
         if (fencing.isNone()) {
             effects.addAll(fencing.begin(runId, standstill.nanos(), now));
-        } else if (fencing.asksForALook(fencePatience(), standstill.nanos(), now)) {
+        } else if (!pause.hasGrace(now) && fencing.asksForALook(fencePatience(), standstill.nanos(), now)) {
             effects.add(new LeaseEffect.Examine(runId));
         }
         wakeExactlyAt(now + timing.fenceWithinNanos() / 2);

@@ -9,10 +9,12 @@ import java.util.OptionalLong;
 final class WritePause {
     private boolean on;
     private long untilNanos;
+    private long graceNanos;
     /** The node's last process ended while its writes were paused. */
     private boolean forgotten;
 
-    void begin(long until) {
+    void begin(long until, long grace) {
+        graceNanos = grace;
         on = true;
         untilNanos = until;
     }
@@ -34,6 +36,7 @@ final class WritePause {
     }
 
     void processGone() {
+        graceNanos = 0;
         forgotten |= on;
         on = false;
     }
@@ -51,6 +54,11 @@ final class WritePause {
 
     boolean isOver(long now) {
         return on && now - untilNanos >= 0;
+    }
+
+    /** Whether the server keeps writes waiting well beyond its end. */
+    boolean hasGrace(long now) {
+        return on && graceNanos > 0 && now - untilNanos < graceNanos;
     }
 
     /** When it runs out; empty when there is none. */

@@ -165,6 +165,9 @@ final class CutoverRun extends WindowRun {
             giveAlone(from, to, window().move().slots());
         } else if (able && !givenAlone && holdsOnlyCopies(from)) {
             giveNow(from, to, window().move().slots());
+        } else if (!targetTold && isWaitedFor(from)) {
+            switchFailed = false;
+            awaitAnswer(from);
         } else if (!able && !targetTold) {
             if (outranks(to, from)) {
                 takeAlone(from, to, sourceServes);
@@ -184,6 +187,13 @@ final class CutoverRun extends WindowRun {
                 }
             });
         }
+    }
+
+    /** Redis 8 would end if it woke up to the target's gossip with its writes paused, and no replica would take over. */
+    private boolean isWaitedFor(Shard from) {
+        return from.replicas().isEmpty()
+                && port.isBusy(from.primary())
+                && port.now().millisSince(sinceNanos) < Order.PauseWrites.GRACE_MILLIS;
     }
 
     /** A source that has restarted together with its agent knows of no pause any more: its writes wait anew before the target takes any. */

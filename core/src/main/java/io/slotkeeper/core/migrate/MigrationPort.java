@@ -79,6 +79,9 @@ public interface MigrationPort {
     /** A node answers its agent, and replicates from a primary whose data it has. */
     boolean follows(Node replica, Node primary);
 
+    /** A node does not answer its agent, which has no reason to think that it hangs. */
+    boolean isBusy(Node node);
+
     /** A node's process has ended, by what its agent says. */
     boolean isGone(Node node);
 

@@ -14,12 +14,14 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.membership.NodesAwaited;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.RecordType;
@@ -188,6 +190,16 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean follows(Node replica, Node primary) {
         return context.sight(replica).isUp() && context.sight(replica).follows(primary.id());
+    }
+
+    @Override
+    public boolean isBusy(Node node) {
+        NodeSight sight = context.sight(node);
+        return sight.agentAlive()
+                && sight.report()
+                        .map(AgentReport::process)
+                        .filter(state -> state == ProcessState.BUSY || state == ProcessState.SILENT)
+                        .isPresent();
     }
 
     @Override

@@ -127,6 +127,9 @@ public sealed interface Order
     record PauseWrites(long millis) implements Order {
         /** How much longer the server pauses by itself. */
         public static final long OUTLASTS_MILLIS = 1000;
+
+        /** And by how much more where it has the only copy of its shard: it may be busy with a slow read or script. */
+        public static final long GRACE_MILLIS = 30_000;
     }
 
     /**

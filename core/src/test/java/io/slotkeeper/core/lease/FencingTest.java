@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.KillReason;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How a node is fenced, by its keeper or by order, and killed when it does not confirm that. */
@@ -52,6 +54,28 @@ class FencingTest extends KeptNode {
         tick(300);
 
         assertThat(tick(425)).contains(new LeaseEffect.Kill("x", KillReason.PAUSE_OVER));
+    }
+
+    @Test
+    void primaryWithoutReplicasIsKilledOnlyWhenTheGraceOfItsPauseIsOver() {
+        pauseWithoutReplicas();
+        run(300, 30_300);
+        assertThat(tick(30_300)).contains(new LeaseEffect.Kill("x", KillReason.PAUSE_OVER));
+    }
+
+    @Test
+    void fenceEndsTheGraceOfAPause() {
+        pauseWithoutReplicas();
+        run(300, 5000);
+        assertThat(step(new LeaseEvent.FenceEnded(false), 5000)).doesNotContain(new LeaseEffect.Unpause());
+        assertThat(step(new LeaseEvent.FenceEnded(true), 5020)).contains(new LeaseEffect.Unpause());
+        assertThat(keeper.isFenced()).isTrue();
+    }
+
+    private void pauseWithoutReplicas() {
+        primary("x", 0);
+        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of())), 10);
+        step(new LeaseEvent.WritesPaused(300_000_000, keeper.pauseGraceNanos()), 50);
     }
 
     /** Its slots may be another's by now, or its shard, and the server has forgotten that writes wait. */

@@ -201,6 +201,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public boolean isBusy(Node node) {
+        return false;
+    }
+
+    @Override
     public boolean isGone(Node node) {
         return down.contains(node.id()) && !silent.contains(node.id());
     }

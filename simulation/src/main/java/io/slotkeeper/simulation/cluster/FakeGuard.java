@@ -105,7 +105,12 @@ final class FakeGuard {
     }
 
     void writesPaused(long millis) {
-        step(new LeaseEvent.WritesPaused(agent.clockNanos() + millis * 1_000_000));
+        long grace = keeper.pauseGraceNanos();
+        FakeNode node = agent.node();
+        if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
+            node.pausedUntilNanos = cluster.nanos() + grace + (millis + Order.PauseWrites.OUTLASTS_MILLIS) * 1_000_000;
+        }
+        step(new LeaseEvent.WritesPaused(agent.clockNanos() + millis * 1_000_000, grace));
     }
 
     void writesResumed() {
@@ -142,6 +147,8 @@ final class FakeGuard {
             fence(node);
         } else if (effect instanceof LeaseEffect.Unfence) {
             node.fenced = node.fenced && (!node.up || node.hung);
+        } else if (effect instanceof LeaseEffect.Unpause) {
+            node.pausedUntilNanos = 0;
         } else if (effect instanceof LeaseEffect.Examine examine) {
             long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.starvation.waitedNanos(cluster.nanos());
             step(new LeaseEvent.Examined(examine.runId(), waited));

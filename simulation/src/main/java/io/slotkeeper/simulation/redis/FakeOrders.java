@@ -223,7 +223,9 @@ public final class FakeOrders {
         if (node.role != NodeRole.PRIMARY) {
             return Result.FAILED;
         }
-        node.pausedUntilNanos = time.nanos() + (order.millis() + Order.PauseWrites.OUTLASTS_MILLIS) * 1_000_000;
+        // A server never shortens a pause.
+        node.pausedUntilNanos = Math.max(
+                node.pausedUntilNanos, time.nanos() + (order.millis() + Order.PauseWrites.OUTLASTS_MILLIS) * 1_000_000);
         return Result.DONE;
     }
 

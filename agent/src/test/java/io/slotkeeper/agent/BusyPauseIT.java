@@ -1,0 +1,85 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.util.SafeEncoder;
+
+/** A slow read keeps a primary busy while its writes are paused. */
+class BusyPauseIT {
+    private static final RedisBinary BINARY = RedisBinary.find();
+
+    @Test
+    void aPrimaryWithoutReplicasThatIsBusyBeyondItsPauseStaysAndRefusesTheWritesThatWaited() {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 1, options -> options.withLine(BINARY.debugLine()));
+                Jedis writer = new Jedis(
+                        harness.redis.server(0).address(),
+                        DefaultJedisClientConfig.builder().timeoutMillis(20_000).build());
+                Jedis reader = new Jedis(
+                        harness.redis.server(0).address(),
+                        DefaultJedisClientConfig.builder().timeoutMillis(20_000).build())) {
+            serveAlone(harness);
+            writer.set("count", "1");
+            harness.done(0, new Order.PauseWrites(1500));
+            Future<Long> waiting = CompletableFuture.supplyAsync(() -> writer.incr("count"));
+            Awaitility.await()
+                    .until(() -> waiting.isDone() || reader.info("clients").contains("blocked_clients:1"));
+
+            reader.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", "3");
+
+            assertThat(waiting)
+                    .failsWithin(Duration.ofSeconds(15))
+                    .withThrowableThat()
+                    .withMessageContaining("NOREPLICAS");
+            assertThat(reader.get("count")).isEqualTo("1");
+        }
+    }
+
+    /** The first one may stand for slots that the log has given away. */
+    @Test
+    void aSecondPauseThatIsConfirmedTooLateDoesNotEndTheFirst() throws IOException {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 1, options -> options.withLine(BINARY.debugLine()));
+                RedisProbe writer = new RedisProbe(harness.redis.server(0).address());
+                RedisProbe reader = new RedisProbe(harness.redis.server(0).address());
+                Socket slow = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        harness.redis.server(0).port())) {
+            serveAlone(harness);
+            harness.done(0, new Order.PauseWrites(60_000));
+            slow.getOutputStream().write(SafeEncoder.encode("DEBUG SLEEP 1\r\n"));
+            assumeTrue(
+                    harness.order(0, new Order.PauseWrites(100)).text().contains("too busy"),
+                    "too busy to come while it sleeps");
+
+            Future<?> write = CompletableFuture.runAsync(() -> writer.command("SET", "k", "lost"));
+            Awaitility.await()
+                    .until(() ->
+                            write.isDone() || reader.info("blocked_clients").equals("1"));
+
+            assertThat(reader.get("k")).isEmpty();
+        }
+    }
+
+    private static void serveAlone(AgentHarness harness) {
+        harness.awaitView(0, view -> true);
+        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+        harness.awaitView(0, NodeView::clusterOk);
+        harness.await(0, report -> report.guarding().guards());
+    }
+}
