@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.slotkeeper.e2e.kube.SmallKubernetes;
 import io.slotkeeper.k8s.install.OperatorRights;
+import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.WriteLoad;
 import java.nio.file.Path;
@@ -47,6 +48,9 @@ class ClusterLifeIT {
             rollsUnderLoad(user, operator);
             changesItsCertificatesUnderLoad(user);
             surrendersAPrimaryInOrder(user);
+            if (kubernetes.mock().isEmpty()) {
+                isDrainedOnePodAfterTheOther(kubernetes, user);
+            }
             survivesAMachine(kubernetes, user);
             changesItsSizeUnderLoad(user, 3);
             comesBackFromItsVolumes(kubernetes, user);
@@ -143,6 +147,28 @@ class ClusterLifeIT {
                     .isLessThan(LOST_HOST_MILLIS);
         }
         assertThat(user.primary("s1")).isNotEqualTo(primary);
+    }
+
+    /** Only a real API server knows evictions. */
+    private static void isDrainedOnePodAfterTheOther(SmallKubernetes kubernetes, User user) {
+        String primary = user.primary("s1");
+        Pod replica = user.pod(primary.substring(0, primary.length() - 1) + (primary.endsWith("0") ? "1" : "0"));
+        Pod former = user.pod(primary);
+        History history = writes(user, 500);
+        user.await(
+                SOON,
+                "the replica is evicted",
+                now -> kubernetes.client().pods().resource(replica).evict());
+        user.await(
+                SOON,
+                "the primary is evicted",
+                now -> kubernetes.client().pods().resource(former).evict());
+        assertThat(isAnother(user, replica)).isTrue();
+        assertThat(user.pod(replica.getMetadata().getName()).getMetadata().getLabels())
+                .containsEntry(ResourceNames.JOINING, "false");
+        user.await(SOON, "the primary is replaced", now -> isAnother(now, former));
+        user.awaitSettled(SOON);
+        nothingIsLost(user, history);
     }
 
     /** The machine of a primary, without a coordinator: its shard fails over, its pods come back elsewhere with empty volumes. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /**
  * What the coordinators know at one moment.
  *
- * @param leader absent while there is none
+ * @param leader absent while there is none, or it does not answer itself
  * @param version of the slot map
  * @param ready every shard serves and all slots are owned
  * @param text one sentence about the whole
@@ -26,6 +26,9 @@ public record CoordinatorsView(
         List<Operation> operations) {
     /** Diagnoses under which a replica may hold what its primary does not. */
     private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD");
+
+    /** The same but for a primary that is merely full. */
+    private static final Pattern DOUBTS_OF_DATA = Pattern.compile("(?!PRIMARY_REFUSES_WRITES)(?:" + DOUBTS + ")");
 
     public CoordinatorsView {
         shards = List.copyOf(shards);
@@ -95,6 +98,11 @@ public record CoordinatorsView(
             String reason,
             Optional<Instant> endedAt,
             Progress progress) {
+        /** It waits for people. */
+        public boolean isPaused() {
+            return state.equals("paused");
+        }
+
         /** Not ended. */
         public boolean isUnderWay() {
             return !state.equals("done") && !state.equals("aborted");
@@ -118,11 +126,25 @@ public record CoordinatorsView(
 
     /** Whether the primary of a shard is known to serve, and to hold all that its replicas do. */
     public boolean hasSoundPrimary(String shard) {
+        return isBeyond(DOUBTS, shard);
+    }
+
+    private boolean isBeyond(Pattern doubts, String shard) {
         return shards.stream()
                         .filter(each -> each.id().equals(shard) && each.isActive())
                         .anyMatch(each -> each.findings().stream()
-                                .noneMatch(finding -> DOUBTS.matcher(finding).lookingAt()))
+                                .noneMatch(finding -> doubts.matcher(finding).lookingAt()))
                 && nodesOf(shard).stream().anyMatch(node -> node.primary() && node.up());
+    }
+
+    /** Whether the node of an agent is known to have the data of its shard, or to be a spare. */
+    public boolean hasJoined(String agent) {
+        return leader.isPresent()
+                && node(agent)
+                        .filter(node -> node.shard()
+                                .map(shard -> node.well() && isBeyond(DOUBTS_OF_DATA, shard))
+                                .orElse(node.up()))
+                        .isPresent();
     }
 
     /** The node of an agent. */

@@ -1,8 +1,12 @@
 package io.slotkeeper.k8s.coordinators;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.net.URI;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds the coordinators by the addresses of their pods: no name service is needed for that. Stateless. */
@@ -16,10 +20,13 @@ public final class PodAddresses {
      * @param token that they want; absent for none
      */
     public static Optional<CoordinatorApi> coordinators(List<Pod> pods, int httpPort, Optional<String> token) {
-        List<URI> addresses = pods.stream()
+        Map<String, URI> addresses = new LinkedHashMap<>();
+        pods.stream()
                 .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
-                .map(pod -> URI.create("http://" + bracketed(pod.getStatus().getPodIP()) + ":" + httpPort))
-                .toList();
+                .sorted(Comparator.comparing(pod -> !Readiness.isPodReady(pod)))
+                .forEach(pod -> addresses.put(
+                        pod.getMetadata().getName(),
+                        URI.create("http://" + bracketed(pod.getStatus().getPodIP()) + ":" + httpPort)));
         return addresses.isEmpty() ? Optional.empty() : Optional.of(new RestCoordinators(addresses, token));
     }
 

@@ -16,9 +16,14 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** By the REST interface of docs/protocol.md. */
@@ -29,18 +34,51 @@ public final class RestCoordinators implements CoordinatorApi {
 
     private final CoordinatorClient client;
 
-    /** At these base addresses; the next is asked when one is down. */
-    public RestCoordinators(List<URI> addresses, Optional<String> token) {
-        this.client = new CoordinatorClient(addresses, new ClientAccess(token, Optional.empty()));
+    private final Map<String, CoordinatorClient> byId = new LinkedHashMap<>();
+
+    /** At these base addresses, by their ids; the next is asked when one is down. */
+    public RestCoordinators(Map<String, URI> addresses, Optional<String> token) {
+        this.client = new CoordinatorClient(List.copyOf(addresses.values()), new ClientAccess(token, Optional.empty()));
+        Iterator<CoordinatorClient> each = client.each().iterator();
+        addresses.keySet().forEach(id -> byId.put(id, each.next()));
     }
 
+    /** The leader's own, since pods and volumes are deleted by it: a follower may be far behind. Any other names no leader. */
     @Override
     public CoordinatorsView view() {
-        try {
-            return parse(JSON.readTree(client.get("/v1/status")), JSON.readTree(client.get("/v1/operations")));
-        } catch (JsonProcessingException | CommandFailure e) {
-            throw new CoordinatorsException(CoordinatorsException.UNREACHABLE, e.getMessage(), e);
+        Deque<String> unasked = new ArrayDeque<>(byId.keySet());
+        List<String> failures = new ArrayList<>();
+        Optional<CoordinatorsView> hearsay = Optional.empty();
+        while (!unasked.isEmpty()) {
+            String id = unasked.remove();
+            try {
+                JsonNode status = statusOf(id);
+                Optional<String> leader = text(status, "leader");
+                CoordinatorsView view = parse(
+                        leader.filter(id::equals),
+                        status,
+                        JSON.readTree(byId.get(id).get("/v1/operations")));
+                if (view.leader().isPresent()) {
+                    return view;
+                }
+                hearsay = hearsay.or(() -> Optional.of(view));
+                leader.filter(unasked::remove).ifPresent(unasked::addFirst);
+            } catch (JsonProcessingException | CommandFailure | CoordinatorsException e) {
+                failures.add(e.getMessage());
+            }
         }
+        return hearsay.orElseThrow(
+                () -> new CoordinatorsException(CoordinatorsException.UNREACHABLE, failures.get(0), null));
+    }
+
+    /** The address of a pod that has died may have gone to a coordinator of another cluster, which lets everybody read. */
+    private JsonNode statusOf(String id) throws JsonProcessingException {
+        JsonNode status = JSON.readTree(byId.get(id).get("/v1/status"));
+        if (!status.path("id").asText().equals(id)) {
+            throw new CoordinatorsException(
+                    CoordinatorsException.UNREACHABLE, "another coordinator answers at the address of " + id, null);
+        }
+        return status;
     }
 
     @Override
@@ -115,7 +153,7 @@ public final class RestCoordinators implements CoordinatorApi {
         }
     }
 
-    private static CoordinatorsView parse(JsonNode status, JsonNode all) {
+    private static CoordinatorsView parse(Optional<String> leader, JsonNode status, JsonNode all) {
         List<Shard> shards = new ArrayList<>();
         status.path("shards").forEach(each -> shards.add(shard(each)));
         List<Node> nodes = new ArrayList<>();
@@ -123,7 +161,7 @@ public final class RestCoordinators implements CoordinatorApi {
         List<Operation> operations = new ArrayList<>();
         all.path("operations").forEach(each -> operations.add(operation(each)));
         return new CoordinatorsView(
-                text(status, "leader"),
+                leader,
                 status.path("version").asLong(),
                 status.path("ready").asBoolean(),
                 status.path("text").asText(),

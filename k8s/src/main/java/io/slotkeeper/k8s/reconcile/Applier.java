@@ -218,6 +218,17 @@ public final class Applier {
         unlessItChanged(() -> client.resource(annotated).patch(APPLY));
     }
 
+    /** No apply, which would remove the annotations, and be undone by theirs. */
+    void labelJoined(Pod pod) {
+        Map<String, Object> metadata = Map.of(
+                "resourceVersion",
+                pod.getMetadata().getResourceVersion(),
+                "labels",
+                Map.of(ResourceNames.JOINING, "false"));
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        unlessItChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
     /** A cluster as it is at this moment; absent when it is gone or going. */
     Optional<RedisCluster> current(RedisCluster cluster) {
         return Optional.ofNullable(client.resource(cluster).get())

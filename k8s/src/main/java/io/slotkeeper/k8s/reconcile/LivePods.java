@@ -71,7 +71,7 @@ final class LivePods {
         return Objects.requireNonNullElse(metadata.getAnnotations().get(RESTARTED), "");
     }
 
-    private static String digest(ObjectMeta metadata) {
+    static String digest(ObjectMeta metadata) {
         return Objects.requireNonNullElse(metadata.getAnnotations().get(ResourceNames.RENDERED), "");
     }
 

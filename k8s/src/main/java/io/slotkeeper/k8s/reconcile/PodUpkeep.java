@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What Redis pods cannot do for themselves while they run. An annotation of each says what is done. Blocks. */
+/** What Redis pods cannot do for themselves while they run. An annotation or a label of each says what is done. Blocks. */
 final class PodUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(PodUpkeep.class);
 
@@ -56,6 +56,16 @@ final class PodUpkeep {
                 }
             }
         }
+    }
+
+    /** From then on a pod counts for the disruption budget of its shard. Its agent waits for the zone: what is said before is about its predecessor. */
+    void labelJoined(CoordinatorsView view) {
+        staying.stream()
+                .filter(pod -> "true".equals(pod.getMetadata().getLabels().get(ResourceNames.JOINING)))
+                .filter(pod -> hasZone(pod)
+                        && LivePods.isReady(pod)
+                        && view.hasJoined(pod.getMetadata().getName()))
+                .forEach(applier::labelJoined);
     }
 
     private static boolean hasZone(Pod pod) {

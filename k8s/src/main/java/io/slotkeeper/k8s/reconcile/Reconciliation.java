@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
-import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
@@ -30,8 +29,6 @@ import io.slotkeeper.k8s.scale.Scale;
 import io.slotkeeper.k8s.scale.ScalePlanner;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +43,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * 1 refuse a spec that cannot work; do nothing when it is paused
- * 2 read the password's Secret, ask the coordinators
+ * 2 read the password's Secret, ask the coordinators, label the pods that have joined
  * 3 have changed settings declared that servers take while they run
  * 4 apply what is missing or differs, delete what is too much
  * 5 tell new pods their zone, undo the drains that restarts of agents have left (PodUpkeep)
@@ -98,6 +95,8 @@ final class Reconciliation {
                 Optional<CoordinatorApi> coordinators =
                         factory.of(pods(ResourceNames.COORDINATOR), tokens.flatMap(ApiTokens::admin));
                 view = ask(coordinators);
+                // Also while it is paused: machines could not be drained otherwise.
+                view.ifPresent(new PodUpkeep(applier, redisPods())::labelJoined);
                 if (spec.paused()) {
                     report.paused();
                 } else if (hasTokens(tokens)) {
@@ -162,7 +161,7 @@ final class Reconciliation {
                 coordinators.filter(api -> view.isPresent()),
                 applier.configMap(names.namespace(), names.nodes()),
                 sets);
-        Directives directives = settings.declare();
+        Directives directives = settings.declare(new MemoryLimits(spec.redis(), sets, redisPods()));
         CoordinatorRestarts restarts = new CoordinatorRestarts(
                 pods(ResourceNames.COORDINATOR), spec.coordinators().count(), formed);
         List<HasMetadata> wanted = Rendering.of(new Request(
@@ -196,11 +195,18 @@ final class Reconciliation {
         PodUpkeep upkeep = new PodUpkeep(applier, redisPods());
         upkeep.tellZones(spec.placement().zoneLabel());
         view.ifPresent(known -> upkeep.undoDrainsOfRestartedAgents(coordinators.orElseThrow(), known));
+
         Scale scale = view.map(known -> scale(coordinators.orElseThrow(), known, sets))
                 .orElse(Scale.NONE);
         report.scaling(scale);
-        if (scale.step().isEmpty() && scale.running().isEmpty()) {
-            roll(LivePods.of(wanted, sets, redisPods(), formed), coordinators, view, password, authority);
+        List<ShardPods> shards = LivePods.of(wanted, sets, redisPods(), formed);
+        if (scale.allowsRoll()
+                || !RollPlanner.stuck(shards, report.before().update()).isEmpty()) {
+            Roll roll = new RollPlanner(spec.update(), windowOpen(), view, formed, report.now())
+                    .plan(shards, report.before().update());
+            Optional<Roll.Blocked> locked = password.map(secret -> new PasswordChange(secret, authority, logins))
+                    .flatMap(change -> change.problem(LivePods.beside(roll.actions(), view, redisPods())));
+            new RollingUpdate(cluster, applier, coordinators, report).carryOut(roll, locked);
         }
         tell(settings);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
@@ -234,6 +240,10 @@ final class Reconciliation {
 
     private void tell(Settings settings) {
         settings.changes().forEach(change -> tell("SettingChanged", "on all nodes " + change));
+        if (settings.waitsForMemory()) {
+            report.waitsForRoll(
+                    "maxmemory is raised when all pods have the higher memory limit; up to 95 % of the old one hold at once");
+        }
         if (!settings.problems().isEmpty()) {
             report.updateBlocked("SettingsNotDeclared", "redis.config: " + String.join("; ", settings.problems()));
         }
@@ -309,47 +319,8 @@ final class Reconciliation {
         }
     }
 
-    private void roll(
-            List<ShardPods> shards,
-            Optional<CoordinatorApi> coordinators,
-            Optional<CoordinatorsView> view,
-            Optional<PasswordSecret> password,
-            Optional<String> authority) {
-        Instant now = report.now();
-        RollPlanner planner = new RollPlanner(spec.update(), windowOpen(), view, isFormed(view), now);
-        Roll roll = planner.plan(shards, report.before().update());
-        List<UpdateStep> steps = new ArrayList<>(roll.steps());
-        report.rolling(roll);
-        Optional<Roll.Blocked> locked = password.map(secret -> new PasswordChange(secret, authority, logins))
-                .flatMap(change -> change.problem(LivePods.beside(roll.actions(), view, redisPods())));
-        locked.ifPresent(why -> report.updateBlocked(why.reason().name(), why.text()));
-        for (Roll.Action action : locked.isPresent() ? List.<Roll.Action>of() : roll.actions()) {
-            if (action instanceof Roll.ReplacePod pod && applier.replace(pod, names.namespace())) {
-                tell("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted, to come back changed");
-                steps.removeIf(step -> step.pod().equals(pod.pod()));
-                steps.add(new UpdateStep(
-                        pod.pod(),
-                        pod.uid(),
-                        now.truncatedTo(ChronoUnit.SECONDS).toString()));
-            } else if (action instanceof Roll.SwitchOver over) {
-                switchOver(coordinators.orElseThrow(), over);
-            }
-        }
-        report.steps(steps);
-    }
-
     private boolean windowOpen() {
         return Windows.open(spec.maintenanceWindows(), report.now());
-    }
-
-    private void switchOver(CoordinatorApi coordinators, Roll.SwitchOver over) {
-        try {
-            coordinators.switchover(over.shard());
-            tell("HandedOver", "shard " + over.shard() + " has another primary, so that the old one can be replaced");
-        } catch (CoordinatorsException e) {
-            report.updateBlocked(
-                    "SwitchoverRefused", "shard " + over.shard() + " cannot hand over yet: " + e.getMessage());
-        }
     }
 
     private void tell(String reason, String text) {

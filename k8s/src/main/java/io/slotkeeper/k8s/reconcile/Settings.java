@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * servers take it while they run            declared for all nodes, then written: no pod is replaced
  * only a new start does it for certain      written and counted: pods are replaced
  * it is refused, or nobody answers          pods go on, and start, with what they have
+ * pods have yet to get the memory for it    the same, until they are replaced
  * the cluster is not formed yet             written, and declared once it is: pods that are stuck are replaced meanwhile
  * </pre>
  */
@@ -44,6 +45,7 @@ final class Settings {
     private final SortedSet<String> undeclared;
     private final List<String> changes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private boolean waitsForMemory;
 
     private enum Outcome {
         DECLARED,
@@ -81,7 +83,7 @@ final class Settings {
     }
 
     /** Puts in force what it can, and returns what pods are to be made of. Call once. */
-    Directives declare() {
+    Directives declare(MemoryLimits limits) {
         SortedMap<String, String> wanted = Directives.wanted(spec);
         SortedSet<String> names = new TreeSet<>(undeclared);
         Stream.of(wanted, written, counted).forEach(lines -> names.addAll(lines.keySet()));
@@ -90,6 +92,8 @@ final class Settings {
             if (!RuntimeDirectives.contain(name)) {
                 put(written, name, argument);
                 put(counted, name, argument);
+            } else if (formed && limits.holdBack(name, written.get(name), argument)) {
+                waitsForMemory = true;
             } else if (!Objects.equals(argument, written.get(name)) || undeclared.contains(name)) {
                 change(name, argument);
             }
@@ -159,6 +163,11 @@ final class Settings {
     /** What all nodes have from now on, for people. */
     List<String> changes() {
         return changes;
+    }
+
+    /** Whether {@link MemoryLimits} hold a setting back. */
+    boolean waitsForMemory() {
+        return waitsForMemory;
     }
 
     /** What stands in the way of some, for people. */

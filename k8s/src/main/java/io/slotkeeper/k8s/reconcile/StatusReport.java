@@ -33,7 +33,7 @@ final class StatusReport {
     private Optional<String> stopped = Optional.empty();
     private Optional<String> unreachable = Optional.empty();
     private boolean rolling;
-    private boolean rollBlocked;
+    private Optional<Roll.Blocked> rollBlocked = Optional.empty();
     private String rollingText = "";
     private boolean scaling;
     private String scalingText = "";
@@ -86,10 +86,16 @@ final class StatusReport {
         conditions.set(ConditionType.UpdateBlocked, true, reason, text);
     }
 
+    /** Adds to what is said of the roll. */
+    void waitsForRoll(String text) {
+        rollingText += "; " + text;
+        rollBlocked.ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text() + "; " + text));
+    }
+
     void rolling(Roll roll) {
         rolling = roll.outdated() > 0 || !roll.steps().isEmpty();
         roll.blocked().ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text()));
-        rollBlocked = roll.blocked().isPresent();
+        rollBlocked = roll.blocked();
         rollingText = roll.outdated() + " pods are still to be replaced";
     }
 
@@ -138,7 +144,7 @@ final class StatusReport {
         if (view.isEmpty() && formed) {
             conditions.set(ConditionType.Degraded, true, "CoordinatorsUnreachable", text);
         }
-        boolean disturbedOnPurpose = scaling || (rolling && !rollBlocked);
+        boolean disturbedOnPurpose = scaling || (rolling && rollBlocked.isEmpty());
         view.flatMap(StatusReport::firstFinding)
                 .filter(finding -> !disturbedOnPurpose)
                 .ifPresent(finding -> conditions.set(ConditionType.Degraded, true, "ShardsNotWell", finding));

@@ -1,6 +1,7 @@
 package io.slotkeeper.k8s.render;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -31,9 +32,23 @@ final class Protection {
                 .build();
     }
 
-    /** One pod of a shard at a time; the next one only when the first is back and in sync, which is its readiness. */
+    /** One pod of a shard at a time; the next one only when the first is back and in sync. A pod that is not selected counts as missing. */
     PodDisruptionBudget shardBudget(int shard) {
-        return budget(names.shardSet(shard), ResourceNames.REDIS, names.selector(shard));
+        PodDisruptionBudget budget = budget(names.shardSet(shard), ResourceNames.REDIS, names.selector(shard));
+        budget.getSpec()
+                .getSelector()
+                .setMatchExpressions(
+                        List.of(new LabelSelectorRequirement(ResourceNames.JOINING, "NotIn", List.of("true"))));
+        return budget;
+    }
+
+    /** Such a pod may have got the only copy of its shard while the operator was away. One that is not ready holds up no drain. */
+    PodDisruptionBudget joiningBudget() {
+        PodDisruptionBudget budget = budget(names.nodes(), ResourceNames.REDIS, names.selector(ResourceNames.REDIS));
+        budget.getSpec().getSelector().getMatchLabels().put(ResourceNames.JOINING, "true");
+        budget.getSpec().setMaxUnavailable(new IntOrString(0));
+        budget.getSpec().setUnhealthyPodEvictionPolicy("AlwaysAllow");
+        return budget;
     }
 
     /** One coordinator at a time. */

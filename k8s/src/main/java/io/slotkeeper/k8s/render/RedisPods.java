@@ -113,6 +113,8 @@ final class RedisPods {
         Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest(template)));
         request.directives().correction().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
         template.getMetadata().setAnnotations(annotations);
+        // Not in the digest: a pod without it has no need to be replaced.
+        template.getMetadata().getLabels().put(ResourceNames.JOINING, "true");
         return template;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
  * Service           nodes, coordinator         headless: how pods find each other
  * NetworkPolicy     nodes, coordinator         unless network.policies is false
  * PodDisruptionBudget  each StatefulSet        one pod at a time
+ * PodDisruptionBudget  nodes                   none of the pods that are joining
  * StatefulSet       coordinator, shard-0 …
  * CronJob           backup                     when asked for
  * ServiceMonitor, ConfigMap dashboard          when asked for
@@ -38,6 +39,7 @@ public final class Rendering {
         if (request.spec().network().policies()) {
             all.addAll(protection.policies());
         }
+        all.add(protection.joiningBudget());
         all.add(protection.coordinatorBudget());
         all.add(coordinators.render());
         request.podsBySet().forEach((number, pods) -> {

@@ -24,6 +24,8 @@ public record ResourceNames(String namespace, String cluster) {
     public static final String COMPONENT = "app.kubernetes.io/component";
     /** Label of Redis pods: number of their StatefulSet. */
     public static final String SHARD_SET = "slotkeeper.io/shard-set";
+    /** Label of Redis pods: {@code true} until one has been seen with the data of its shard. A server that starts empty is ready long before. */
+    public static final String JOINING = "slotkeeper.io/joining";
     /** Annotation: what a resource, or the pods of a template, were rendered from; differs when anything differs. */
     public static final String RENDERED = "slotkeeper.io/rendered";
     /** Annotation of pods: the {@code redis.conf} that they start with, if it was changed before the cluster was formed. */

@@ -74,10 +74,16 @@ public final class RollPlanner {
         return new Roll(actions, open, blocked, outdated);
     }
 
+    /** The pods of rule 0. While there are some, a plan does nothing else. */
+    public static List<Pod> stuck(List<ShardPods> sets, List<UpdateStep> steps) {
+        return sets.stream()
+                .flatMap(set -> set.pods().stream().filter(set::isOutdated))
+                .filter(pod -> pod.stuck() && !pod.ending() && !isLeaving(pod, steps))
+                .toList();
+    }
+
     private void decide(List<ShardPods> sets, List<UpdateStep> open) {
-        sets.forEach(set -> set.pods().stream()
-                .filter(pod -> set.isOutdated(pod) && pod.stuck() && !pod.ending() && !isLeaving(pod, open))
-                .forEach(this::replace));
+        stuck(sets, open).forEach(this::replace);
         if (!actions.isEmpty()) {
             return;
         }

@@ -39,6 +39,11 @@ public record Scale(Optional<Step> step, Optional<Operation> running, String tex
         return step.isPresent() || running.isPresent() || (!text.isEmpty() && blocked.isEmpty());
     }
 
+    /** Whether pods that run may be replaced. A paused operation may be waiting for just that, as for more memory. */
+    public boolean allowsRoll() {
+        return step.isEmpty() && running.map(Operation::isPaused).orElse(true);
+    }
+
     /** One thing to ask the coordinators for; harmless when it is asked twice. */
     public sealed interface Step {}
 

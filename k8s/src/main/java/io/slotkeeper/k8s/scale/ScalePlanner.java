@@ -59,7 +59,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
     }
 
     private static Optional<Scale.Blocked> whyPaused(Operation operation) {
-        return operation.state().equals("paused")
+        return operation.isPaused()
                 ? Optional.of(new Scale.Blocked(
                         operation.code(),
                         "operation " + operation.id() + " is paused: " + operation.reason()

@@ -7,7 +7,9 @@ import io.slotkeeper.k8s.RestServer;
 import io.slotkeeper.k8s.api.MigrationSpec;
 import java.io.IOException;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RestCoordinatorsTest {
     /** As {@code /openapi.yaml} describes it, shortened. */
     private static final String STATUS = """
-            {"id":"demo-coordinator-1","leader":"demo-coordinator-0","clusterId":"x","version":42,"ready":false,
+            {"id":"demo-coordinator-0","leader":"demo-coordinator-0","clusterId":"x","version":42,"ready":false,
              "phase":"degraded","text":"Shard s1 has lost a replica.",
              "nodes":[
               {"agent":"demo-shard-0-0","shard":"s1","role":"primary","process":"up","agentAlive":true,"linkUp":null},
@@ -35,8 +37,13 @@ class RestCoordinatorsTest {
 
     RestCoordinatorsTest() throws IOException {
         server = new RestServer();
-        coordinators = new RestCoordinators(
-                List.of(URI.create("http://127.0.0.1:9"), server.address()), Optional.of("the-token"));
+        coordinators = askedAfter(URI.create("http://127.0.0.1:9"));
+    }
+
+    private CoordinatorApi askedAfter(URI other) {
+        Map<String, URI> addresses = new LinkedHashMap<>(Map.of("demo-coordinator-1", other));
+        addresses.put("demo-coordinator-0", server.address());
+        return new RestCoordinators(addresses, Optional.of("the-token"));
     }
 
     @AfterEach
@@ -73,6 +80,32 @@ class RestCoordinatorsTest {
                         "",
                         Optional.empty(),
                         new CoordinatorsView.Progress(4096, 64)));
+    }
+
+    @Test
+    void onlyTheLeaderItselfSaysThatItLeads() throws IOException {
+        server.answer("GET /v1/status", 200, STATUS);
+        server.answer("GET /v1/operations", 200, OPERATIONS);
+        try (RestServer follower = new RestServer()) {
+            follower.answer("GET /v1/status", 200, """
+                    {"id":"demo-coordinator-1","leader":"demo-coordinator-0","version":3}""");
+            follower.answer("GET /v1/operations", 200, "{}");
+            CoordinatorApi group = askedAfter(follower.address());
+            assertThat(group.view().version()).isEqualTo(42);
+
+            server.close();
+
+            assertThat(group.view().version()).isEqualTo(3);
+            assertThat(group.view().leader()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCoordinatorOfAnotherClusterIsNotBelieved() {
+        server.answer("GET /v1/status", 200, STATUS.replace("demo-", "other-"));
+        server.answer("GET /v1/operations", 200, OPERATIONS);
+
+        assertThatThrownBy(coordinators::view).isInstanceOf(CoordinatorsException.class);
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.slotkeeper.k8s.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.render.ResourceNames;
@@ -57,6 +59,38 @@ class PodUpkeepTest extends LooksAtACluster {
         coordinators.refuse(Optional.of("not this node"));
         look();
         assertThat(coordinators.undrainsAsked()).containsExactlyInAnyOrder("demo-shard-0-0", POD);
+    }
+
+    @Test
+    void aNewPodThatIsReadyCountsForTheBudgetOnlyWhenItIsInSync() {
+        assertThat(counted()).containsExactlyInAnyOrder("demo-shard-0-0", POD);
+
+        coordinators.silence(POD);
+        api.client().pods().inNamespace("ns").withName(POD).delete();
+        settle();
+
+        assertThat(redisPods()).hasSize(2).allMatch(LivePods::isReady);
+        assertThat(counted()).containsExactly("demo-shard-0-0");
+    }
+
+    /** The mock API server knows no expressions in selectors. */
+    private List<String> counted() {
+        LabelSelector selector = api.client()
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace("ns")
+                .withName("demo-shard-0")
+                .require()
+                .getSpec()
+                .getSelector();
+        LabelSelectorRequirement excluded = selector.getMatchExpressions().get(0);
+        assertThat(excluded.getOperator()).isEqualTo("NotIn");
+        return redisPods().stream()
+                .filter(pod -> !excluded.getValues()
+                        .contains(pod.getMetadata().getLabels().get(excluded.getKey())))
+                .map(pod -> pod.getMetadata().getName())
+                .toList();
     }
 
     @Test

@@ -150,6 +150,28 @@ class ScalingTest extends LooksAtACluster {
     }
 
     @Test
+    void anOperationHoldsUpOnlyPodsThatRunAndOnlyUntilItPauses() {
+        formed();
+        user("shards: 2");
+        look();
+        pods.breakPod("demo-shard-1-1");
+        api.client().pods().inNamespace("ns").withName("demo-shard-1-1").delete();
+        pods.run();
+
+        user("{shards: 2, redis: {resources: {limits: {memory: 5Gi}}}}");
+        look();
+        assertThat(uids()).hasSize(5).doesNotContainKey("demo-shard-1-1");
+        pods.mendPod("demo-shard-1-1");
+        pods.run();
+        look();
+        assertThat(uids()).hasSize(6);
+
+        coordinators.last("paused", "TARGET_OUT_OF_MEMORY", "s1 is full", Optional.empty());
+        look();
+        assertThat(uids()).hasSize(5).doesNotContainKey("demo-shard-0-1");
+    }
+
+    @Test
     void nothingShrinksWhileTheCoordinatorsAreAwayOrHaveLostTheirMap() {
         formed();
         coordinators.reachable(false);

@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.slotkeeper.k8s.FakeCoordinators;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,26 @@ class SettingsTest extends LooksAtACluster {
         assertThat(pods()).isEqualTo(rolled);
         assertThat(coordinators.switchovers()).containsExactly("s1", "s2", "s3");
         assertThat(coordinators.settingsTold()).containsExactly("maxmemory=2gb");
+    }
+
+    @Test
+    void moreMaxmemoryWaitsForTheHigherLimitOfAllPodsUnlessItFitsTheOldOne() {
+        coordinators = new FakeCoordinators("demo", 1, 2);
+        String spec = "{shards: 1, redis: {config: {maxmemory: %s}, resources: {limits: {memory: %s}}}}";
+        user(spec.formatted("1gb", "1280Mi"));
+        settle();
+        List<String> before = pods();
+
+        user(spec.formatted("1200M", "5Gi"));
+        look();
+        assertThat(coordinators.settings()).containsEntry("maxmemory", "1200M");
+
+        user(spec.formatted("4000mb", "5Gi"));
+        pods.run();
+        look();
+        assertThat(condition("Progressing").getMessage()).contains("maxmemory is raised when");
+        until(() -> coordinators.settings().containsValue("4000mb"));
+        assertThat(pods()).doesNotContainAnyElementsOf(before);
     }
 
     /** Servers differ in what they have by themselves, so only a new start gives them that. */

@@ -35,6 +35,7 @@ class RenderingTest {
                         "Service demo-stream",
                         "NetworkPolicy demo-nodes",
                         "NetworkPolicy demo-coordinator",
+                        "PodDisruptionBudget demo-nodes",
                         "PodDisruptionBudget demo-coordinator",
                         "StatefulSet demo-coordinator",
                         "PodDisruptionBudget demo-shard-0",
@@ -172,10 +173,12 @@ class RenderingTest {
     @Test
     void oneBudgetForEachShardLetsOnePodGo() {
         List<PodDisruptionBudget> budgets = ofType(Clusters.named("demo"), PodDisruptionBudget.class);
-        assertThat(budgets).hasSize(4).allSatisfy(budget -> assertThat(
-                        budget.getSpec().getMaxUnavailable().getIntVal())
-                .isEqualTo(1));
-        assertThat(budgets.get(1).getSpec().getSelector().getMatchLabels()).containsEntry(ResourceNames.SHARD_SET, "0");
+        assertThat(budgets)
+                .map(budget -> budget.getSpec().getMaxUnavailable().getIntVal())
+                .containsExactly(0, 1, 1, 1, 1);
+        assertThat(budgets.get(0).getSpec().getSelector().getMatchLabels())
+                .containsEntry(ResourceNames.JOINING, "true");
+        assertThat(budgets.get(2).getSpec().getSelector().getMatchLabels()).containsEntry(ResourceNames.SHARD_SET, "0");
     }
 
     @Test
