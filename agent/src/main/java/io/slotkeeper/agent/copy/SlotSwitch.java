@@ -180,8 +180,10 @@ public final class SlotSwitch {
     /** Has the node refuse the slots' clients; which node is theirs it hears from that one. */
     public Future<Void> drop() {
         // It refuses this for slots that are nobody's already.
-        return ask(node, new RespWriter().command(withSlots("CLUSTER", "DELSLOTS")), 1)
-                .mapEmpty();
+        return accepted(
+                "the node",
+                ask(node, new RespWriter().command(withSlots("CLUSTER", "DELSLOTS")), 1)
+                        .map(answer -> answer.contains("already unassigned") ? "" : answer));
     }
 
     /** Lets the target's clients write. */

@@ -350,7 +350,7 @@ public final class LeaseKeeper {
         if (fencing.isConfirmed() || fencedByPause) {
             endGrace(now);
         }
-        fencedByPause = !fencedByOrder;
+        fencedByPause |= !fencedByOrder;
         fencedByOrder = true;
         fencing.end();
         pause.lapse();

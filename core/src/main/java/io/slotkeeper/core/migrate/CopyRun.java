@@ -137,12 +137,15 @@ final class CopyRun extends WindowRun {
             case STOPPING -> send(from, to, CopyStep.STOP, limits(ORDER_MILLIS), result -> step = CLEARING);
             case CLEARING -> purge(to, window().move().slots(), source, MARKING);
             case MARKING -> {
-                if (!isGivingAway(to) && mayMove && isDueToMark(from, to)) {
+                if (!isGivingAway(to) && !isTakingOver(from) && mayMove && isDueToMark(from, to)) {
                     mark(to, SlotMark.Kind.IMPORTING, source, result -> step = result.done() ? BEGINNING : step);
                 }
             }
             case BEGINNING -> {
-                if (mayMove && !budget.awaitsCleanup(target) && budget.enter(window().number(), source, target)) {
+                if (mayMove
+                        && !isTakingOver(from)
+                        && !budget.awaitsCleanup(target)
+                        && budget.enter(window().number(), source, target)) {
                     slice(from, to, CopyStep.BEGIN);
                 }
             }
@@ -153,6 +156,15 @@ final class CopyRun extends WindowRun {
             }
             default -> finish(from, to);
         }
+    }
+
+    /** A switch may be repeated until its window is closed, and would end the pause that this window needs of its source. */
+    private boolean isTakingOver(Shard from) {
+        boolean taking = switchedMoves().anyMatch(other -> other.to().equals(from.id()));
+        if (taking) {
+            retrySoon("shard " + from.id() + " takes other slots over first");
+        }
+        return taking;
     }
 
     private boolean importsFromAnother(Shard to) {

@@ -161,7 +161,9 @@ final class CutoverRun extends WindowRun {
         asked = false;
         boolean sourceServes = !port.isChanging(from.id()) && port.servesAsPrimary(from.primary());
         boolean able = sourceServes && !switchFailed;
-        if (sourceServes && (port.isChanging(to.id()) || !port.servesAsPrimary(to.primary()))) {
+        if (sourceServes && pausesForAnother(from)) {
+            retrySoon("shard " + from.id() + " gives other slots away first");
+        } else if (sourceServes && (port.isChanging(to.id()) || !port.servesAsPrimary(to.primary()))) {
             giveAlone(from, to, window().move().slots());
         } else if (able && !givenAlone && holdsOnlyCopies(from)) {
             giveNow(from, to, window().move().slots());
@@ -187,6 +189,14 @@ final class CutoverRun extends WindowRun {
                 }
             });
         }
+    }
+
+    /** An agent that has just started does not know for which window writes wait, and lets them go on after any switch. */
+    private boolean pausesForAnother(Shard from) {
+        SlotSet claimed = port.owned(from.primary());
+        return !claimed.intersects(window().move().slots())
+                && switchedMoves()
+                        .anyMatch(other -> other.from().equals(from.id()) && claimed.intersects(other.slots()));
     }
 
     /** Redis 8 would end if it woke up to the target's gossip with its writes paused, and no replica would take over. */

@@ -149,6 +149,15 @@ abstract class WindowRun {
         return giving;
     }
 
+    /** What the log has handed over after a copy, of all windows that are not closed yet. */
+    final Stream<SlotMove> switchedMoves() {
+        return port.state()
+                .operations()
+                .windows()
+                .filter(other -> other.state() == MoveWindow.State.SWITCHED)
+                .map(MoveWindow::move);
+    }
+
     /** The source's primary answers and says that some of the slots are not its own. */
     final boolean isTaken(Shard from) {
         return port.servesAsPrimary(from.primary())

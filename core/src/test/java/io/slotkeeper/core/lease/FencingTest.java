@@ -106,6 +106,17 @@ class FencingTest extends KeptNode {
     }
 
     @Test
+    void fenceForAPauseOutlastsASecondPauseAndARestart() {
+        pauseWithoutReplicas();
+        tick(300);
+        step(new LeaseEvent.FenceEnded(true), 301);
+        step(new LeaseEvent.WritesPaused(500_000_000), 310);
+        tick(500);
+
+        assertThat(primary("y", 600)).contains(new LeaseEffect.Fence());
+    }
+
+    @Test
     void pauseThatWasEndedWhileTheProcessWasAwayLeavesNothingBehind() {
         primary("x", 0);
         grant(1, "x", 0, 10);

@@ -202,7 +202,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public boolean isBusy(Node node) {
-        return false;
+        return busy.containsKey(node.id());
     }
 
     @Override

@@ -148,7 +148,7 @@ final class FakeGuard {
         } else if (effect instanceof LeaseEffect.Unfence) {
             node.fenced = node.fenced && (!node.up || node.hung);
         } else if (effect instanceof LeaseEffect.Unpause) {
-            node.pausedUntilNanos = 0;
+            node.pausedUntilNanos = Long.MIN_VALUE;
         } else if (effect instanceof LeaseEffect.Examine examine) {
             long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.starvation.waitedNanos(cluster.nanos());
             step(new LeaseEvent.Examined(examine.runId(), waited));
