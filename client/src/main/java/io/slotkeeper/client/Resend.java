@@ -51,8 +51,7 @@ public enum Resend {
             "PFADD",
             "PFMERGE",
             "LSET",
-            "JSON.SET",
-            "JSON.DEL");
+            "JSON.SET");
 
     /** With one of them, the second run does something else than the first, or answers as if the first had not been. */
     private static final Set<String> DECISIVE_OPTIONS =

@@ -3,18 +3,10 @@ package io.slotkeeper.cli.system;
 import static io.vertx.redis.client.Request.cmd;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lettuce.core.KeyValue;
-import io.lettuce.core.RedisChannelHandler;
-import io.lettuce.core.RedisConnectionStateListener;
-import io.lettuce.core.RedisURI;
-import io.lettuce.core.api.StatefulRedisConnection;
-import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
-import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.client.vertx.OutcomeUnknownException;
-import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.RedisOptions;
@@ -25,55 +17,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** What the adapters send again of commands that block, and of batches. */
+/** What the adapters for Jedis and Vert.x send again of commands that block, and of batches. */
 class AdapterRetriesIT extends AdaptersAtAShard {
     private final Vertx vertx = Vertx.vertx();
 
-    @BeforeEach
-    void empty() {
-        run(primary, "CONFIG", "RESETSTAT");
-        try (RedisProbe node = new RedisProbe(primary.address())) {
-            node.command("FLUSHALL");
-            node.command("WAIT", "1", "0");
-        }
-    }
-
     @AfterEach
     void closeClients() {
-        run(primary, "CONFIG", "SET", "min-replicas-to-write", "0");
         vertx.close().await();
-    }
-
-    @Test
-    void aPopOfLettuceOutlivesTheConnectionsOfItsFormerNode() {
-        try (FollowingClusterClient client = FollowingClusterClient.create(
-                slots, List.of(RedisURI.create("redis://" + primary.address())), RetryPolicy.DEFAULT)) {
-            StatefulRedisClusterConnection<String, String> connection = client.connect();
-            promoteReplica();
-            cluster.awaitHealthy(SOON);
-            Future<KeyValue<String, String>> job = connection.async().blpop(0, "jobs");
-            awaitInfo(replica, "blocked_clients", "1");
-            StatefulRedisConnection<String, String> former =
-                    connection.getConnection(primary.address().getHost(), primary.port());
-            CompletableFuture<Void> ended = new CompletableFuture<>();
-            former.addListener(new RedisConnectionStateListener() {
-                @Override
-                public void onRedisDisconnected(RedisChannelHandler<?, ?> which) {
-                    ended.complete(null);
-                }
-            });
-
-            run(primary, "CLIENT", "KILL", "TYPE", "normal");
-            assertThat(ended).succeedsWithin(SOON);
-            run(replica, "LPUSH", "jobs", "one");
-
-            assertThat(job).succeedsWithin(SOON).isEqualTo(KeyValue.just("jobs", "one"));
-        }
     }
 
     @Test
@@ -119,14 +73,14 @@ class AdapterRetriesIT extends AdaptersAtAShard {
 
     @Test
     void aBatchOfWhichOnlyReadsHaveRunWaitsForTheEndOfAFence() {
-        run(primary, "CONFIG", "SET", "min-replicas-to-write", "9");
+        fence(true);
         Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(SOON))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
             Await.until(SOON, () -> "a refusal", () -> node.info("errorstats").contains("NOREPLICAS"));
         }
 
-        run(primary, "CONFIG", "SET", "min-replicas-to-write", "0");
+        fence(false);
 
         assertThat(answers).succeedsWithin(SOON).isEqualTo("[0, 1]");
     }

@@ -46,6 +46,11 @@ abstract class AdaptersAtAShard {
         cluster.awaitHealthy(SOON);
         primary = cluster.primaryOf(0);
         replica = cluster.servers().get(1 - cluster.servers().indexOf(primary));
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            node.command("CONFIG", "RESETSTAT");
+            node.command("FLUSHALL");
+            node.command("WAIT", "1", "0");
+        }
         coordinator = new ScriptedCoordinator(inMap(primary), inMap(replica));
         slots = SlotMapSubscription.to(Coordinators.at(coordinator.address()));
         assertThat(slots.awaitMap(SOON).shards()).hasSize(1);
@@ -53,6 +58,7 @@ abstract class AdaptersAtAShard {
 
     @AfterEach
     void unsubscribe() {
+        fence(false);
         slots.close();
         coordinator.close();
     }
@@ -93,6 +99,10 @@ abstract class AdaptersAtAShard {
                 SOON,
                 () -> "the new map",
                 () -> slots.primaryOf("k").orElseThrow().port() == replica.port());
+    }
+
+    void fence(boolean on) {
+        run(primary, "CONFIG", "SET", "min-replicas-to-write", on ? "9" : "0");
     }
 
     static Object run(RedisServer server, String... command) {

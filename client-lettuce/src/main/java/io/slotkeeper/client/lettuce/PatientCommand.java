@@ -4,6 +4,8 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.cluster.PartitionException;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.ValueOutput;
 import io.lettuce.core.protocol.CommandWrapper;
 import io.lettuce.core.protocol.ReadOnlyCommands;
 import io.lettuce.core.protocol.RedisCommand;
@@ -25,6 +27,10 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** On which its answer is due; null while none is. */
     private volatile Channel awaited;
 
+    private volatile boolean outputTaken;
+    /** A second answer would be added to what its output holds of the first. */
+    private volatile boolean halfAnswered;
+
     private long failingSince;
     private long pause = FIRST_PAUSE_MILLIS;
 
@@ -36,16 +42,30 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** It is on its way to a node. */
     void sent(Channel channel) {
         awaited = channel;
+        outputTaken = false;
+        halfAnswered = false;
+    }
+
+    /** Lettuce takes it when the answer begins. */
+    @Override
+    public CommandOutput<K, V, T> getOutput() {
+        outputTaken = true;
+        return super.getOutput();
+    }
+
+    /** All that has come so far is read, and its answer is the next to end. A single value is kept back until it is whole. */
+    void noteProgress() {
+        halfAnswered = outputTaken && !(super.getOutput() instanceof ValueOutput);
     }
 
     /** Not after it was redirected or sent again. */
     boolean awaitsAnswerOn(Channel channel) {
-        return channel.equals(awaited) && !isDone();
+        return channel.equals(awaited);
     }
 
     /** The connection on which it was sent has gone before the answer came. */
     void connectionLost() {
-        if (awaited != null && !isDone() && !mayRunTwice()) {
+        if (awaited != null && !isDone() && (halfAnswered || !mayRunTwice())) {
             super.completeExceptionally(new OutcomeUnknownException(
                     "the connection broke before " + getType() + " was answered: it may have run, or not"));
         }
@@ -112,7 +132,7 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private boolean again() {
         long now = System.nanoTime();
         failingSince = failingSince == 0 ? now : failingSince;
-        if (now - failingSince >= connection.policy().patience().toNanos() || connection.isClosed()) {
+        if (now - failingSince >= connection.policy().patience().toNanos() || !connection.canSendAgain()) {
             return false;
         }
         if (getOutput() != null) {

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 /** Lettuce's connection to a cluster, whose commands do not give up at once. Thread-safe. */
 final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K, V> {
     private final FollowingClusterClient client;
+    private volatile boolean autoFlush = true;
 
     PatientConnection(
             FollowingClusterClient client,
@@ -44,6 +45,17 @@ final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K
         return super.dispatch(patient);
     }
 
+    @Override
+    public void setAutoFlushCommands(boolean autoFlush) {
+        this.autoFlush = autoFlush;
+        super.setAutoFlushCommands(autoFlush);
+    }
+
+    /** An application that flushes by itself waits for its answers first. */
+    boolean canSendAgain() {
+        return autoFlush && !isClosed();
+    }
+
     RetryPolicy policy() {
         return client.policy();
     }
@@ -55,6 +67,13 @@ final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K
         CompletableFuture<Void> unused = slots.after(known)
                 .completeOnTimeout(known, pauseMillis, TimeUnit.MILLISECONDS)
                 .thenRunAsync(
-                        () -> super.dispatch(command), client.getResources().eventExecutorGroup());
+                        () -> dispatchAgain(command), client.getResources().eventExecutorGroup());
+    }
+
+    /** One that has timed out or was cancelled would write over what the application has written since. */
+    private <T> void dispatchAgain(PatientCommand<K, V, T> command) {
+        if (!command.isDone() && !command.isCancelled()) {
+            super.dispatch(command);
+        }
     }
 }

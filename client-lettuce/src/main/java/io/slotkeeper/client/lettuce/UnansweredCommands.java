@@ -18,10 +18,20 @@ import java.util.Deque;
  * in the order of the commands. Confined to the event loop of its channel.
  */
 final class UnansweredCommands extends ChannelDuplexHandler {
-    private final Deque<PatientCommand<?, ?, ?>> sent = new ArrayDeque<>();
+    private final Deque<Sent> sent = new ArrayDeque<>();
     private final AbandonedChannels abandoned;
 
-    private UnansweredCommands(AbandonedChannels abandoned) {
+    private final CommandHandler lettuce;
+
+    private record Sent(RedisCommand<?, ?, ?> wrapper, PatientCommand<?, ?, ?> command) {
+        void connectionLost() {
+            command.connectionLost();
+            EndedCommands.endWrapper(wrapper);
+        }
+    }
+
+    private UnansweredCommands(AbandonedChannels abandoned, CommandHandler lettuce) {
+        this.lettuce = lettuce;
         this.abandoned = abandoned;
     }
 
@@ -37,9 +47,13 @@ final class UnansweredCommands extends ChannelDuplexHandler {
             own.afterChannelInitialized(channel);
             ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
             if (commands != null) {
+                channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new EndedCommands());
                 // Nearer to the socket: it hears of the end before Lettuce takes its commands back.
                 channel.pipeline()
-                        .addBefore(commands.name(), "slotkeeper-unanswered", new UnansweredCommands(abandoned));
+                        .addBefore(
+                                commands.name(),
+                                "slotkeeper-unanswered",
+                                new UnansweredCommands(abandoned, (CommandHandler) commands.handler()));
             }
         }
     }
@@ -57,21 +71,38 @@ final class UnansweredCommands extends ChannelDuplexHandler {
     }
 
     private void remember(Channel channel, RedisCommand<?, ?, ?> command) {
-        while (!sent.isEmpty() && !sent.peek().awaitsAnswerOn(channel)) {
+        while (!sent.isEmpty() && isOver(sent.peek(), channel)) {
             sent.remove();
         }
         PatientCommand<?, ?, ?> patient = CommandWrapper.unwrap(command, PatientCommand.class);
         if (patient != null) {
             patient.sent(channel);
-            sent.add(patient);
+            sent.add(new Sent(command, patient));
         } else {
             abandoned.sent(command);
         }
     }
 
+    /** One that has timed out is still under way. */
+    private boolean isOver(Sent first, Channel channel) {
+        return !first.command().awaitsAnswerOn(channel)
+                || (first.command().isDone() && !lettuce.getStack().contains(first.wrapper()));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+        super.channelRead(ctx, message);
+        PatientCommand<?, ?, ?> next = CommandWrapper.unwrap(lettuce.getStack().peek(), PatientCommand.class);
+        if (next != null) {
+            next.noteProgress();
+        }
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        sent.stream().filter(command -> command.awaitsAnswerOn(ctx.channel())).forEach(PatientCommand::connectionLost);
+        sent.stream()
+                .filter(each -> each.command().awaitsAnswerOn(ctx.channel()))
+                .forEach(Sent::connectionLost);
         sent.clear();
         super.channelInactive(ctx);
     }

@@ -9,18 +9,24 @@ import java.util.Set;
 
 /** What Vert.x knows about a request beyond its public interface. */
 final class Requests {
-    /** Writes that Vert.x takes for reads: it judges a command by what its last key is marked as. */
+    /** Writes that Vert.x takes for reads: it judges a command by what its last key is marked as, if it knows of any. */
     private static final Set<String> TAKEN_FOR_READS = Set.of(
+            "acl",
             "bitop",
+            "config",
+            "function",
             "georadius",
             "georadiusbymember",
             "geosearchstore",
             "pfmerge",
+            "publish",
+            "script",
             "sdiffstore",
             "sinterstore",
             "sort",
             "spublish",
             "sunionstore",
+            "xgroup",
             "xreadgroup",
             "zdiffstore",
             "zinterstore",

@@ -26,6 +26,8 @@ class RequestsTest {
                 "GEORADIUS a 0 0 1 km STORE d",
                 "XREADGROUP GROUP g c STREAMS s >",
                 "SPUBLISH channel word",
+                "PUBLISH channel word",
+                "XGROUP SETID s g 0",
                 "COPY a d",
                 "INCR d"
             })
