@@ -1,6 +1,7 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CopyStep;
@@ -113,6 +114,26 @@ class RestoreKeysIT {
             repeat(harness, first);
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
+        }
+    }
+
+    /** As while it runs a long script. */
+    @Test
+    void anOwnerThatRefusesToCountIsNotTakenForEmpty() {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(binary.major() >= 7, "needs Redis 7 or later, to deny a subcommand");
+        try (AgentHarness harness = LooseEndsIT.formed(binary);
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            Order order = restore(harness, SLOTS, give(harness, source));
+            target.command("DEL", KEYS.get(0));
+            target.command("ACL", "SETUSER", "default", "-cluster|countkeysinslot");
+            harness.order(0, order);
+            target.command("ACL", "SETUSER", "default", "+@all");
+
+            repeat(harness, order);
+
+            assertThat(target.get(KEYS.get(0))).isEmpty();
         }
     }
 

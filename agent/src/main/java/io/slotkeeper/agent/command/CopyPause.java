@@ -46,7 +46,10 @@ final class CopyPause {
 
     /** The slots are given away. An agent that has just started cannot know whether writes wait for them. */
     Future<Outcome> over(SlotSet given, Permit permit) {
-        return slots.isEmpty() || slots.equals(given) ? end(permit) : Future.succeededFuture(Outcome.DONE);
+        if (slots.isEmpty()) {
+            return permit.demanded().compose(permitted -> end(permit));
+        }
+        return slots.equals(given) ? end(permit) : Future.succeededFuture(Outcome.DONE);
     }
 
     private Future<Outcome> end(Permit permit) {

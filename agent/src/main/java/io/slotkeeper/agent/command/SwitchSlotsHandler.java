@@ -129,8 +129,9 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
             SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit, AsyncResult<Void> given) {
         Future<Outcome> resumed =
                 given.succeeded() ? pause.over(order.slots(), permit) : Future.failedFuture(given.cause());
-        return change.resume()
-                .compose(open -> change.announce(others(order.target().id())))
+        // Of an order that is over, the target's pause ends by itself: there may be another one by now.
+        Future<Void> unpaused = permit.refusal().isEmpty() ? change.resume() : Future.succeededFuture();
+        return unpaused.compose(open -> change.announce(others(order.target().id())))
                 .transform(told -> resumed);
     }
 

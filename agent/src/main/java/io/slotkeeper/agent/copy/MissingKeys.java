@@ -53,13 +53,15 @@ public final class MissingKeys {
                         ? Future.succeededFuture(now)
                         : Future.<InfoReply>failedFuture("the owner is a replica"))
                 .compose(now -> copied.isIn(now.text("master_replid"), now.offset(), now.resumed())
-                        ? Dialogue.ask(socket, counts, slots.size())
-                                .map(answers -> answers.lines().anyMatch(MissingKeys::isSome))
+                        ? Dialogue.ask(socket, counts, slots.size()).compose(MissingKeys::hasSome)
                         : Future.succeededFuture(false));
     }
 
-    private static boolean isSome(String count) {
-        return count.startsWith(":") && !count.equals(":0");
+    private static Future<Boolean> hasSome(String counts) {
+        return Dialogue.refusal(counts)
+                .<Future<Boolean>>map(why -> Future.failedFuture("the owner does not count its keys: " + why))
+                .orElseGet(() -> Future.succeededFuture(
+                        counts.lines().anyMatch(count -> count.startsWith(":") && !count.equals(":0"))));
     }
 
     /** Those that the owner lacks. Fails when it says that they are none of its own. */

@@ -131,7 +131,8 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                     .compose(clients -> InfoReply.parse(clients.text()).number("blocked_clients", 0) > 0
                             ? vertx.timer(REDIRECTED_MILLIS).<Void>mapEmpty()
                             : Future.<Void>succeededFuture())
-                    .compose(waited -> purge(order, permit, holding, until));
+                    .compose(waited -> permit.demanded())
+                    .compose(permitted -> purge(order, permit, holding, until), Outcome::givenUp);
         }
         return onceMarked(order, holding, () -> KeyDeletion.run(node, holding, until)
                 .compose(inTime -> inTime ? look(order, permit, until) : unfinished()));

@@ -102,7 +102,7 @@ final class CutoverRun extends WindowRun {
 
     @Override
     boolean isHandingOver() {
-        return step == SWITCHING && !givenAlone;
+        return step == SWITCHING && (!givenAlone || ordering);
     }
 
     @Override

@@ -178,6 +178,23 @@ class SwitchedWindowTest {
         assertThat(node.keys).doesNotContainKey(given.first());
     }
 
+    /** That switch ends the pauses of both nodes. */
+    @Test
+    void noSwitchoverBeginsWhileATargetThatIsBackIsSwitched() {
+        goUntilSwitched();
+        port.down.add(target().id());
+        go(100);
+        assertThat(migrator.isHandingOver("s2")).as("given alone").isFalse();
+
+        port.down.clear();
+        while (port.pending.stream().noneMatch(order -> order.what().contains("alone=false"))) {
+            port.step(random, 0);
+            migrator.attend();
+        }
+
+        assertThat(migrator.isHandingOver("s2")).isTrue();
+    }
+
     /** With some keys back the target would look like one whose clients have deleted the others. */
     @Test
     void aNewLeaderEndsWhatTheLastBeganToRestore() {
