@@ -70,6 +70,19 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
         }
     }
 
+    /** A merge holds the member's lifecycle lock and would wait for this object; who leaves takes the two in the other order. */
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // For that reason.
+    public void stateChanged(LifecycleEvent event) {
+        if (event.getState() == LifecycleState.MERGED) {
+            republishSoon();
+        }
+    }
+
+    private void republishSoon() {
+        vertx.executeBlocking(this::republish, false).onFailure(e -> LOG.debug("Publishing again failed", e));
+    }
+
     private static boolean hasEventBus(Member member) {
         return member.getAttribute(VERTX_MEMBER) != null;
     }
@@ -80,8 +93,7 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
         for (long delay : SETTLE_MILLIS) {
             vertx.setTimer(delay, timer -> {
                 if (changes.get() == current) {
-                    vertx.executeBlocking(this::republish, false)
-                            .onFailure(e -> LOG.debug("Publishing again failed", e));
+                    republishSoon();
                 }
             });
         }
@@ -90,7 +102,7 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     /** The superclass does after a merge of clusters just what is needed: drop who is gone, tell again who is here. */
     private Void republish() {
         if (getHazelcastInstance().getLifecycleService().isRunning() && getNodeInfo() != null) {
-            stateChanged(new LifecycleEvent(LifecycleState.MERGED));
+            super.stateChanged(new LifecycleEvent(LifecycleState.MERGED));
             forgetSubscribers();
         }
         return null;

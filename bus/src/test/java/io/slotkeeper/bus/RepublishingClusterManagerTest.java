@@ -1,0 +1,30 @@
+package io.slotkeeper.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleEvent.LifecycleState;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class RepublishingClusterManagerTest {
+    /** Vert.x holds the manager's monitor while it leaves, and waits for the end of a merge. */
+    @Test
+    void aMergeEndsWhileTheMemberLeaves() {
+        Vertx vertx = Vertx.vertx();
+        RepublishingClusterManager manager = new RepublishingClusterManager(new Config());
+        manager.init(vertx);
+        try {
+            synchronized (manager) {
+                assertThat(CompletableFuture.runAsync(
+                                () -> manager.stateChanged(new LifecycleEvent(LifecycleState.MERGED))))
+                        .succeedsWithin(Duration.ofSeconds(20));
+            }
+        } finally {
+            vertx.close().await();
+        }
+    }
+}
