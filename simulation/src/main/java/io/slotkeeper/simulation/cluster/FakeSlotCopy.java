@@ -69,10 +69,13 @@ final class FakeSlotCopy {
         if (order.alone()) {
             node.own(node.slots.minus(order.slots()));
         } else if (!redis.commands().outranks(target, node)
-                || !redis.commands().giveSlots(node, target, order.slots())) { return Result.FAILED; } else {
-// Its own agent hears nothing of that.
-target.pausedUntilNanos = Long.MIN_VALUE; }
-if (awaited.isEmpty() || awaited.equals(order.slots())) {
+                || !redis.commands().giveSlots(node, target, order.slots())) {
+            return Result.FAILED;
+        } else {
+            // Its own agent hears nothing of that.
+            target.pausedUntilNanos = Long.MIN_VALUE;
+        }
+        if (awaited.isEmpty() || awaited.equals(order.slots())) {
             resume(node);
         }
         return Result.DONE;
