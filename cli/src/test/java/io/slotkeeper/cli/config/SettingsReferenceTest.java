@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.cli.Cli;
@@ -19,7 +20,10 @@ class SettingsReferenceTest {
         if (Boolean.getBoolean("slotkeeper.docs.write")) {
             Files.writeString(PAGE, expected);
         }
-        assertThat(PAGE).as("regenerate it with -Dslotkeeper.docs.write=true").hasContent(expected);
+        assertThat(PAGE)
+                .as("regenerate it with -Dslotkeeper.docs.write=true")
+                .usingCharset(UTF_8)
+                .hasContent(expected);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.slotkeeper.k8s.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,7 +32,10 @@ class CrdTest {
             Files.createDirectories(FILE.getParent());
             Files.writeString(FILE, text);
         }
-        assertThat(FILE).as("regenerate with -Dslotkeeper.docs.write=true").hasContent(text);
+        assertThat(FILE)
+                .as("regenerate with -Dslotkeeper.docs.write=true")
+                .usingCharset(UTF_8)
+                .hasContent(text);
     }
 
     @Test

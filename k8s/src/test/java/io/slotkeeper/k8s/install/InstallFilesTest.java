@@ -1,5 +1,6 @@
 package io.slotkeeper.k8s.install;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,7 +46,10 @@ class InstallFilesTest {
                 Files.createDirectories(path.getParent());
                 Files.writeString(path, file.getValue());
             }
-            assertThat(path).as("regenerate with -Dslotkeeper.docs.write=true").hasContent(file.getValue());
+            assertThat(path)
+                    .as("regenerate with -Dslotkeeper.docs.write=true")
+                    .usingCharset(UTF_8)
+                    .hasContent(file.getValue());
         }
         try (Stream<Path> there = Files.walk(ROOT)) {
             assertThat(there.filter(Files::isRegularFile)

@@ -1,5 +1,6 @@
 package io.slotkeeper.k8s.install;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -69,7 +70,10 @@ class MonitoringFilesTest {
         if (Boolean.getBoolean("slotkeeper.docs.write")) {
             Files.writeString(file, expected);
         }
-        assertThat(file).as("regenerate with -Dslotkeeper.docs.write=true").hasContent(expected);
+        assertThat(file)
+                .as("regenerate with -Dslotkeeper.docs.write=true")
+                .usingCharset(UTF_8)
+                .hasContent(expected);
     }
 
     @Test
