@@ -49,7 +49,8 @@ abstract class AdaptersAtAShard {
         try (RedisProbe node = new RedisProbe(primary.address())) {
             node.command("CONFIG", "RESETSTAT");
             node.command("FLUSHALL");
-            node.command("WAIT", "1", "0");
+            Await.until(SOON, () -> "an empty replica", () -> node.command("WAIT", "1", "200")
+                    .equals(1L));
         }
         coordinator = new ScriptedCoordinator(inMap(primary), inMap(replica));
         slots = SlotMapSubscription.to(Coordinators.at(coordinator.address()));

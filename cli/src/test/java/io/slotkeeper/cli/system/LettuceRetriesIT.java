@@ -13,16 +13,19 @@ import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.lettuce.OutcomeUnknownException;
+import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
 
 /** What the adapter for Lettuce sends again, and what it keeps Lettuce from sending again. */
 class LettuceRetriesIT extends AdaptersAtAShard {
@@ -63,6 +66,26 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         run(replica, "LPUSH", "jobs", "one");
 
         assertThat(job).succeedsWithin(SOON).isEqualTo(KeyValue.just("jobs", "one"));
+    }
+
+    /** As after a crash, for an application that had no connection to that primary yet. */
+    @Test
+    void aWriteWaitsWhileItsPrimaryRefusesConnections() {
+        int nobody = FreePorts.reserve();
+        try {
+            coordinator.skipTo(
+                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", nobody)), inMap(primary));
+            Awaitility.await().until(() -> client.getPartitions().getPartition("127.0.0.1", nobody) != null);
+            client.refreshPartitions();
+
+            Future<Long> count = connection.async().incr("count");
+            assertThat(count).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
+            coordinator.skipTo(inMap(primary), inMap(replica));
+
+            assertThat(count).succeedsWithin(SOON).isEqualTo(1L);
+        } finally {
+            FreePorts.release(nobody);
+        }
     }
 
     /** It would block the connection once more. */
@@ -128,12 +151,9 @@ class LettuceRetriesIT extends AdaptersAtAShard {
     /** The second answer would be added to the half of the first. It is larger than the buffers of a socket. */
     @Test
     void aReadWhoseAnswerIsCutOffIsNotSentAgain() {
-        run(
-                primary,
-                "EVAL",
-                "for i = 1, 400 do redis.call('RPUSH', KEYS[1], string.rep('x', 100000)) end",
-                "1",
-                "list");
+        for (int i = 0; i < 400; i++) {
+            connection.sync().rpush("list", "x".repeat(100_000));
+        }
         AtomicBoolean cut = new AtomicBoolean();
 
         Future<Long> elements = connection

@@ -15,11 +15,12 @@ final class ScriptedCoordinator implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<ServerWebSocket> streams = new ArrayList<>();
     private final HttpServer server;
+    private long version = 9;
     private String map;
 
     /** The nodes are made by {@link #node}. */
     ScriptedCoordinator(String primary, String... replicas) {
-        map = snapshot(9, primary, replicas);
+        map = snapshot(version, primary, replicas);
         server = vertx.createHttpServer(
                         new HttpServerOptions().setHost("127.0.0.1").addWebSocketSubProtocol("slotkeeper.v1.json"))
                 .requestHandler(this::answer)
@@ -49,7 +50,8 @@ final class ScriptedCoordinator implements AutoCloseable {
 
     /** Sends the map of some versions later, as a reader gets it that was slow or away. */
     synchronized void skipTo(String primary, String... replicas) {
-        map = snapshot(20, primary, replicas);
+        version += 10;
+        map = snapshot(version, primary, replicas);
         streams.forEach(stream -> stream.writeTextMessage(map));
     }
 

@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import io.slotkeeper.client.ErrorReply;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.concurrent.CompletionException;
 
 /**
  * A command that is sent again when a node refused it for now, and when it was not sent or may run twice and its connection has gone. Lettuce
@@ -89,11 +90,13 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Called when there is no answer. */
     @Override
     public boolean completeExceptionally(Throwable failure) {
-        if (failure instanceof PartitionException) {
+        // That no connection can be made comes through a future.
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof PartitionException) {
             // A node has redirected it, and Lettuce does not know the other one yet: it has not run.
             awaited = null;
         }
-        return (isOfTheConnection(failure) && outlivesConnection()) || super.completeExceptionally(failure);
+        return (isOfTheConnection(cause) && outlivesConnection()) || super.completeExceptionally(failure);
     }
 
     /**
@@ -152,5 +155,11 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
                 .allows(getType().toString(), ReadOnlyCommands.isReadOnlyCommand(getType()), word -> Arrays.stream(
                                 arguments.split(" "))
                         .anyMatch(word::equalsIgnoreCase));
+    }
+
+    /** Does not take the output, as the wrapper's own does for a line of the log. */
+    @Override
+    public String toString() {
+        return command.toString();
     }
 }
