@@ -151,7 +151,11 @@ class AgentIT {
                     .as("it is not taken for one that has restarted")
                     .isFalse();
 
-            primary.command("CONFIG", "SET", "min-replicas-to-write", "0");
+            Guard ofNextEpoch = new Guard(1, "s1", 2, Long.MAX_VALUE);
+            // Refused in a moment without a lease.
+            Awaitility.await()
+                    .until(() ->
+                            harness.order(0, new Order.Unfence(), ofNextEpoch).result() == Result.DONE);
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("state=online"));

@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -70,6 +73,25 @@ class GuardIT {
             harness.done(0, new Order.Fence());
             assertThatThrownBy(() -> probe.command("SET", "foo", "bar")).hasMessageContaining("NOREPLICAS");
             harness.awaitView(0, NodeView::fenced);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"min-replicas-to-write", "min-replicas-max-lag"})
+    void aFenceThatIsLiftedByHandIsSetAgain(String setting) {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 2);
+                RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
+            harness.lease = PATIENT;
+            harness.formPair();
+            harness.done(0, new Order.Fence());
+            String held = Integer.toString(NodeConfig.DELAY_OF_FENCED);
+            Awaitility.await().until(() -> probe.config("repl-diskless-sync-delay"), held::equals);
+
+            probe.command("CONFIG", "SET", setting, "0");
+
+            Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> probe.command("SET", "foo", "bar"))
+                    .hasMessageContaining("NOREPLICAS"));
+            assertThat(probe.config("repl-diskless-sync-delay")).isEqualTo(held);
         }
     }
 

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -46,7 +47,9 @@ final class WriteFence {
                 })
                 .map(replies -> Outcome.ofReplies(replies).read())
                 .onComplete(outcome -> {
-                    if (outcome.failed() || outcome.result().result() != Result.DONE) {
+                    boolean done = outcome.succeeded() && outcome.result().result() == Result.DONE;
+                    // An earlier fence stands, whatever has become of this one.
+                    if (!done && node.state().view().filter(NodeView::fenced).isEmpty()) {
                         guardian.unfencedByOrder();
                     }
                 });

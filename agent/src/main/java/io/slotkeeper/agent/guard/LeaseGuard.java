@@ -246,6 +246,8 @@ public final class LeaseGuard implements Guardian {
         } else if (effect instanceof LeaseEffect.Fence) {
             LOG.warn("The node has neither a lease nor the endorsement of all its replicas' agents: it is fenced");
             fence();
+        } else if (effect instanceof LeaseEffect.Refence) {
+            refence();
         } else if (effect instanceof LeaseEffect.Unfence) {
             LOG.info("The node may accept writes again");
             unfence();
@@ -307,6 +309,11 @@ public final class LeaseGuard implements Guardian {
         if (!stopped && !keeper.mayServe(System.nanoTime())) {
             fence();
         }
+    }
+
+    private void refence() {
+        LOG.warn("Somebody has lifted the node's fence. It is set again, since another node may serve its slots");
+        node.runAndRead(settings.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
     }
 
     private void unfence() {

@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.vertx.core.Future;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,17 +35,28 @@ final class FencedCopies {
         }
     }
 
-    /** The view may be older than an order to hold back copies for another reason, which must stand. */
+    /** The view may be older than a fence, or than an order to hold back copies for another reason, which must stand. */
     private void replace(int delay, int other) {
         if (setting) {
             return;
         }
         setting = true;
-        node.run(NodeRequests.configGet(NodeSettings.SYNC_DELAY))
-                .compose(told -> told.size() == 2 && told.element(1).text().equals(Integer.toString(delay))
-                        ? node.run(NodeRequests.configSet(NodeSettings.SYNC_DELAY, Integer.toString(other)))
-                        : Future.succeededFuture(told))
+        node.run(Stream.of(NodeSettings.SYNC_DELAY, NodeSettings.MIN_REPLICAS, NodeSettings.MAX_LAG)
+                        .map(NodeRequests::configGet)
+                        .toList())
+                .compose(told -> {
+                    boolean fenced =
+                            NodeSettings.isFence(value(told.get(1))) && !NodeSettings.isOff(value(told.get(2)));
+                    return value(told.get(0)).equals(Integer.toString(delay))
+                                    && fenced == (other == NodeConfig.DELAY_OF_FENCED)
+                            ? node.run(NodeRequests.configSet(NodeSettings.SYNC_DELAY, Integer.toString(other)))
+                            : Future.succeededFuture();
+                })
                 .onComplete(done -> setting = false)
                 .onFailure(e -> LOG.debug("The delay of full copies was not set; the next probe tries again", e));
+    }
+
+    private static String value(NodeReply setting) {
+        return setting.size() == 2 ? setting.element(1).text() : "";
     }
 }

@@ -235,12 +235,15 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                     .isPresent()) {
                 unsettledAt = System.nanoTime();
             }
-            if (probeReplies.size() == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
-                view.ifPresent(fencedCopies::seen);
-            }
         }
         notice(outcome.problem());
         listener.stateRead();
+        // After the listener, which sets a fence again that was lifted by hand.
+        if (outcome.complete()
+                && probeReplies.size()
+                        == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
+            view.ifPresent(fencedCopies::seen);
+        }
         return outcome;
     }
 

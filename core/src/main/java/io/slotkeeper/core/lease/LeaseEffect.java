@@ -31,6 +31,9 @@ public sealed interface LeaseEffect {
     /** Make the node refuse writes; the end is a {@link LeaseEvent.FenceEnded}. */
     record Fence() implements LeaseEffect {}
 
+    /** Set the fence again, which somebody else has lifted; the next {@link LeaseEvent.NodeSeen} tells whether it stands. */
+    record Refence() implements LeaseEffect {}
+
     /** Find out for how long this process has waited for a processor; the answer is a {@link LeaseEvent.Examined}. */
     record Examine(String runId) implements LeaseEffect {}
 

@@ -29,6 +29,8 @@ import java.util.Optional;
  *                           valid again                         lifts its own fence, never that of a leader
  * primary that has not      over                                the same fence and kill as without the order
  * confirmed a leader's fence
+ * primary whose fence       of no matter                        sets it again
+ * somebody else has lifted
  * primary that restarted    not given by a leader since         asks nobody: a replica may hold the data, and only a leader
  * without its data                                              can tell; so the node is fenced until then
  * primary, writes paused    of no matter                        fences the node when the pause was not ended by order: a
@@ -42,9 +44,6 @@ import java.util.Optional;
  * node is its business.
  */
 public final class LeaseKeeper {
-    /** A keeper that was not run in time waits for so many times fence-within for a lease or endorsements before it fences. */
-    private static final int LATE_PATIENCE = 2;
-
     /** A fence that nobody has to hurry for may take so long on a busy machine. */
     private static final long CALM_FENCE_NANOS = 1_000_000_000;
 
@@ -79,12 +78,9 @@ public final class LeaseKeeper {
     private final WritePause pause = new WritePause();
     /** The fence stands for a pause that ran out. */
     private boolean fencedByPause;
-    /** The right was valid when it was last looked at. */
-    private boolean wasValid;
 
-    private boolean late;
-    private long lateSinceNanos;
-    private long standstillBefore;
+    private final Lateness lateness = new Lateness(standstill);
+    private final LiftedFence lifted = new LiftedFence();
 
     /**
      * A keeper without any right yet.
@@ -110,10 +106,7 @@ public final class LeaseKeeper {
         } else if (event instanceof LeaseEvent.FenceOrdered ordered) {
             orderedFence(ordered.epoch());
         } else if (event instanceof LeaseEvent.UnfenceOrdered) {
-            fencedByOrder = false;
-            orderIsOpen = false;
-            fencedByPause = false;
-            fencing.end();
+            forgetFence();
         } else if (event instanceof LeaseEvent.Answered answer) {
             endorsements.answered(answer).ifPresent(this::holdUntil);
         } else if (event instanceof LeaseEvent.FenceEnded ended) {
@@ -138,8 +131,14 @@ public final class LeaseKeeper {
         fencedByOrder = true;
         fencedByPause = false;
         fenceEpoch = Math.max(fenceEpoch, epoch);
-        wasValid = false;
-        late = false;
+        lateness.forget();
+    }
+
+    private void forgetFence() {
+        fencedByOrder = false;
+        orderIsOpen = false;
+        fencedByPause = false;
+        fencing.end();
     }
 
     private void pauseChanged(LeaseEvent event) {
@@ -248,6 +247,18 @@ public final class LeaseKeeper {
             endGrace(now);
             pause.lapse();
         }
+        if (lifted.seen(seen.fenced(), fencedByOrder || fencing.isConfirmed(), now)) {
+            fenceLifted();
+        }
+    }
+
+    /** Either way the keeper must not go on relying on it, or it would never fence this process again. */
+    private void fenceLifted() {
+        if (primary && guards) {
+            effects.add(new LeaseEffect.Refence());
+        } else {
+            forgetFence();
+        }
     }
 
     /** Another process: it inherits no right, and no fence. A fence that it has already is of somebody else. */
@@ -266,8 +277,7 @@ public final class LeaseKeeper {
     private void gone() {
         holds = false;
         orderIsOpen = false;
-        wasValid = false;
-        late = false;
+        lateness.forget();
         endorsements.forget();
         fencing.end();
         primary = false;
@@ -330,12 +340,14 @@ public final class LeaseKeeper {
         }
         askInTime(now);
         if (isValid(now)) {
-            wasValid = true;
-            late = false;
+            lateness.valid();
             unfence();
             wakeAt(nextLook(now));
-        } else if (isLate(now)) {
-            wakeAt(now + LATE_PATIENCE * timing.fenceWithinNanos() - lateNanos(now));
+            return;
+        }
+        long listening = lateness.over(untilNanos, timing, now);
+        if (listening > 0) {
+            wakeAt(now + listening);
         } else {
             fence(now);
         }
@@ -354,7 +366,7 @@ public final class LeaseKeeper {
         fencedByOrder = true;
         fencing.end();
         pause.lapse();
-        wasValid = false;
+        lateness.forget();
     }
 
     /** For a node that takes no writes anyway. */
@@ -372,25 +384,6 @@ public final class LeaseKeeper {
     private void wakeExactlyAt(long nanos) {
         standstill.expects(nanos);
         effects.add(new LeaseEffect.WakeAt(nanos));
-    }
-
-    /**
-     * Whatever harm there was is done, and a keeper that was not run knows nothing of the node or the others: it listens first, which spares
-     * clients needless refusals.
-     */
-    private boolean isLate(long now) {
-        if (wasValid) {
-            wasValid = false;
-            late = now - untilNanos >= timing.fenceWithinNanos();
-            lateSinceNanos = now;
-            standstillBefore = standstill.nanos();
-        }
-        return late && lateNanos(now) < LATE_PATIENCE * timing.fenceWithinNanos();
-    }
-
-    /** For how long it has listened. */
-    private long lateNanos(long now) {
-        return now - lateSinceNanos - (standstill.nanos() - standstillBefore);
     }
 
     private void askInTime(long now) {
@@ -419,7 +412,7 @@ public final class LeaseKeeper {
     /** How long the node may take to confirm its fence. */
     private long fencePatience() {
         boolean justStarted = restarts.isAfter(fencing.sinceNanos() - CALM_FENCE_NANOS / 2);
-        return late || justStarted ? CALM_FENCE_NANOS : timing.fenceWithinNanos() / 2;
+        return lateness.isLate() || justStarted ? CALM_FENCE_NANOS : timing.fenceWithinNanos() / 2;
     }
 
     private void fence(long now) {

@@ -145,6 +145,8 @@ final class FakeGuard {
             ask.endorsers().stream().filter(endorser -> endorser.port() != 0).forEach(endorser -> ask(ask, endorser));
         } else if (effect instanceof LeaseEffect.Fence) {
             fence(node);
+        } else if (effect instanceof LeaseEffect.Refence) {
+            node.fenced = true;
         } else if (effect instanceof LeaseEffect.Unfence) {
             node.fenced = node.fenced && (!node.up || node.hung);
         } else if (effect instanceof LeaseEffect.Unpause) {
