@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Takes slots and keys from a node that takes itself for a primary. The slots go first: a node without slots accepts no
@@ -33,19 +34,22 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
 
     @Override
     public Future<Outcome> handle(Order.Yield order, Permit permit) {
+        return ifStillRight(permit, () -> step(view -> !view.slots().isEmpty(), this::giveUpSlots))
+                .compose(slots -> slots.result() == Outcome.DONE.result()
+                        ? ifStillRight(permit, () -> step(view -> view.keys() > 0, view -> giveUpKeys()))
+                        : Future.succeededFuture(slots));
+    }
+
+    /** Before each step: the node may have stood still, and hold the shard's last copy by now. */
+    private Future<Outcome> ifStillRight(Permit permit, Supplier<Future<Outcome>> step) {
         return node.runAndRead(List.of(NodeRequests.INFO_REPLICATION)).compose(replies -> {
             if (replies.get(0).isError()) {
                 return Future.succeededFuture(Outcome.ofReplies(replies).read());
             }
-            return isFollowed(InfoReply.parse(replies.get(0).text())) ? refused() : giveUp();
+            return isFollowed(InfoReply.parse(replies.get(0).text()))
+                    ? refused()
+                    : permit.demanded().compose(permitted -> step.get(), Outcome::givenUp);
         });
-    }
-
-    private Future<Outcome> giveUp() {
-        return step(view -> !view.slots().isEmpty(), this::giveUpSlots)
-                .compose(slots -> slots.result() == Outcome.DONE.result()
-                        ? step(view -> view.keys() > 0, view -> giveUpKeys())
-                        : Future.succeededFuture(slots));
     }
 
     /** Gossip may have made it the primary again since the order was sent, and the one that served its replica. */

@@ -44,12 +44,17 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
             SlotSet missing = order.slots().minus(view.get().slots());
             return missing.isEmpty()
                     ? Future.succeededFuture(Outcome.DONE.read())
-                    : node.run(NodeRequests.of("CLUSTER", "BUMPEPOCH"))
-                            .compose(bumped -> take(
-                                    view.get().id(), missing.stream().boxed().toList()))
-                            .compose(taken -> node.refresh())
-                            .map(refreshed -> verified(order));
+                    : permit.demanded()
+                            .compose(permitted -> claim(order, view.get().id(), missing), Outcome::givenUp);
         });
+    }
+
+    /** Only with a permit: a primary that was replaced while it stood still would outrank its successor. */
+    private Future<Outcome> claim(SlotOrder.TakeSlots order, NodeId self, SlotSet missing) {
+        return node.run(NodeRequests.of("CLUSTER", "BUMPEPOCH"))
+                .compose(bumped -> take(self, missing.stream().boxed().toList()))
+                .compose(taken -> node.refresh())
+                .map(refreshed -> verified(order));
     }
 
     /** Batch after batch: the connection takes only so many commands at once. */

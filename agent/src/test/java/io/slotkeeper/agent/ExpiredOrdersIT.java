@@ -1,0 +1,61 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.vertx.core.Future;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Orders that come in time, to a node that stands still until they have expired. The leader may have decided otherwise by then. */
+class ExpiredOrdersIT {
+    private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
+
+    @AfterEach
+    void stop() {
+        harness.close();
+    }
+
+    @Test
+    void aPrimaryKeepsItsSlotsAndKeys() {
+        harness.awaitView(0, view -> true);
+        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+        harness.awaitView(0, NodeView::clusterOk);
+        CopySlotsIT.ask(harness, 0, "SET", "only", "copy");
+
+        NodeView after = outlast(new Order.Yield());
+
+        assertThat(after.slots()).isEqualTo(SlotSet.all());
+        assertThat(after.keys()).isOne();
+    }
+
+    @Test
+    void aPrimaryTakesNeitherSlotsNorAnEpoch() {
+        long epoch = harness.awaitView(0, view -> true).configEpoch();
+
+        NodeView after = outlast(new SlotOrder.TakeSlots(SlotSet.parse("0-9")));
+
+        assertThat(after.slots()).isEqualTo(SlotSet.empty());
+        assertThat(after.configEpoch()).isEqualTo(epoch);
+    }
+
+    private NodeView outlast(Order order) {
+        harness.redis.server(0).sigstop();
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
+        Future<CommandReply> reply = harness.send(0, order, new Guard(1, "s1", 1, deadline));
+        Awaitility.await().until(() -> System.nanoTime() - deadline > 0);
+        harness.redis.server(0).sigcont();
+
+        assertThat(AgentHarness.get(reply).result()).isNotEqualTo(Result.DONE);
+        return harness.done(0, new Order.Report()).report().view().orElseThrow();
+    }
+}
