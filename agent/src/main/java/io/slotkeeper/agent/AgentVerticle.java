@@ -100,7 +100,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 settings,
                 new CommandExecutor.Surroundings(reporter, metrics, guard, declared, data::ordered, dismissed));
         renewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
-        passwords = options.credentials().map(login -> new PasswordRenewal(vertx, node, login));
+        passwords = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         lastState = node.state();
         return serveHealth()
                 .compose(served -> guard.start(lines, identity))

@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.bus.line.Rhythm;
 import io.vertx.core.Future;
@@ -21,14 +22,16 @@ final class PasswordRenewal {
 
     private final Vertx vertx;
     private final NodeWatch node;
+    private final NodeSettings settings;
     private final Credentials credentials;
     private boolean looking;
     private String refusal = "";
     private Optional<Rhythm> rhythm = Optional.empty();
 
-    PasswordRenewal(Vertx vertx, NodeWatch node, Credentials credentials) {
+    PasswordRenewal(Vertx vertx, NodeWatch node, NodeSettings settings, Credentials credentials) {
         this.vertx = vertx;
         this.node = node;
+        this.settings = settings;
         this.credentials = credentials;
     }
 
@@ -68,9 +71,19 @@ final class PasswordRenewal {
                     }
                     credentials.password().become(next);
                     LOG.info("The password has changed; new connections log in with it");
-                    tellNode();
+                    if (usesLoginOfAgent()) {
+                        tellNode();
+                    }
                     return Future.succeededFuture();
                 });
+    }
+
+    /** A node that is only observed, or was handed back, has its own. */
+    private boolean usesLoginOfAgent() {
+        return node.state()
+                .view()
+                .filter(view -> settings.isConfigured(view.runId()))
+                .isPresent();
     }
 
     private void tellNode() {

@@ -2,7 +2,9 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -28,6 +30,8 @@ class PasswordRenewalIT {
                     harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
 
+            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+
             Files.writeString(file, NEW + "\r\n");
             Awaitility.await()
                     .until(() -> hasRefusedALogin(probe) || masterauth(probe).contains(NEW));
@@ -50,6 +54,29 @@ class PasswordRenewalIT {
             harness.await(0, report -> report.problem() != NodeProblem.NONE);
             Files.writeString(file, NEW);
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
+        }
+    }
+
+    @Test
+    void aNodeKeepsItsOwnLoginUntilItGetsAllOfTheAgents(@TempDir Path dir) throws IOException {
+        Path file = Files.writeString(dir.resolve("password"), OLD);
+        Secret password = Secret.ofFile(file);
+        try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
+                RedisProbe probe = new RedisProbe(harness.redis.server(0).address(), Optional.of(OLD))) {
+            probe.command("CONFIG", "SET", "masteruser", "replicator");
+            probe.command("CONFIG", "SET", "masterauth", "own-for-test");
+            harness.startAgent(harness.options(0).withCredentials(new Credentials(Optional.empty(), password)));
+            harness.awaitView(0, view -> true);
+
+            probe.command("ACL", "SETUSER", "default", ">" + NEW);
+            Files.writeString(file, NEW);
+            Awaitility.await().until(() -> password.reveal().equals(NEW));
+            harness.done(0, new Order.Report());
+            assertThat(probe.config("masterauth")).isEqualTo("own-for-test");
+
+            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+            assertThat(probe.config("masteruser")).isEmpty();
+            assertThat(probe.config("masterauth")).isEqualTo(NEW);
         }
     }
 

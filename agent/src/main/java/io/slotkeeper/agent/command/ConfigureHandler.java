@@ -38,7 +38,8 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         Map<String, String> wanted = new TreeMap<>(order.settings());
         credentials.ifPresent(login -> {
             wanted.put("masterauth", login.password().reveal());
-            login.user().ifPresent(user -> wanted.put("masteruser", user));
+            // Also when it is the default user: the password is no other's.
+            wanted.put("masteruser", login.user().orElse(""));
         });
         Optional<String> runId = node.state().view().map(NodeView::runId);
         return apply(wanted).onSuccess(outcome -> {
