@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** {@code --write-safety strict} on real processes. */
@@ -41,6 +43,17 @@ class StrictWritesIT {
     private static int required(String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
             return Integer.parseInt(probe.config("min-replicas-to-write"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10", "0"})
+    void anotherLagIsSetBack(String seconds) {
+        try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
+            probe.command("CONFIG", "SET", "min-replicas-max-lag", seconds);
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.config("min-replicas-max-lag"))
+                    .isEqualTo("1"));
         }
     }
 

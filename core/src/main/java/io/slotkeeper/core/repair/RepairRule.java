@@ -70,7 +70,7 @@ enum RepairRule {
             Repairs::configure),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
-            "needed another number of replicas for its writes than decided",
+            "needed other replicas for its writes than decided, by number or lag",
             "it is set",
             Repairs::needsOtherReplicas,
             c -> new Order.RequireReplicas(Repairs.requiredReplicas(c))),

@@ -29,8 +29,14 @@ final class Repairs {
 
     private Repairs() {}
 
+    /** With a longer lag a primary that is cut off goes on for longer, and with none for ever. */
     static boolean needsOtherReplicas(RepairCase c) {
-        return decidedReplicas(c).isPresent() && c.reported().redundancy().required() != requiredReplicas(c);
+        if (decidedReplicas(c).isEmpty()) {
+            return false;
+        }
+        int required = requiredReplicas(c);
+        return c.reported().redundancy().required() != required
+                || (required > 0 && c.reported().config().maxLagSeconds() != 1);
     }
 
     private static OptionalLong decidedReplicas(RepairCase c) {
