@@ -3,8 +3,10 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
@@ -59,6 +61,30 @@ class DataLineageIT {
                     .isFalse();
             assertThat(replica.lineage().orElseThrow().covers(back.lineage().orElseThrow()))
                     .isTrue();
+        }
+    }
+
+    /** As by {@code FUNCTION DUMP} there and {@code RESTORE} here. With its election this primary would pass for later than its successors. */
+    @Test
+    void theNoteOfAnotherShardIsNotBuiltOn() {
+        try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
+            harness.formPair();
+            assumeTrue(harness.awaitData(0, data -> true).lineage().isPresent(), "this server has no functions");
+            written(harness, "first");
+            Lineage own = written(harness, "second");
+            Lineage foreign = Lineage.NONE.reached("f".repeat(40), 1, own.election() + 9);
+
+            command(harness, 0, LineageNote.command(foreign).toArray(String[]::new));
+            NodeView then = harness.done(0, new Order.Report()).report().view().orElseThrow();
+            command(harness, 0, "SET", "k", "later");
+
+            HistoryPoint place = HistoryPoint.of(then.replicationId(), then.offset());
+            Lineage next = harness.awaitData(
+                            0, data -> data.lineage().orElseThrow().isPast(place))
+                    .lineage()
+                    .orElseThrow();
+            assertThat(next.election()).isEqualTo(own.election());
+            assertThat(next.points()).doesNotContainAnyElementsOf(foreign.points());
         }
     }
 

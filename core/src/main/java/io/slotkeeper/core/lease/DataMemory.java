@@ -39,6 +39,11 @@ public final class DataMemory {
     /** The newest election of another node after which a leader had the node go on. */
     private long outlived;
 
+    private Optional<Note> lastNote = Optional.empty();
+
+    /** What this agent has written into the data of a process. */
+    private record Note(String runId, String replicationId, Lineage lineage) {}
+
     /** The node has answered. */
     public void seen(NodeView view) {
         boolean known =
@@ -73,6 +78,9 @@ public final class DataMemory {
             // Its next shard counts elections of its own.
             election = 0;
             outlived = 0;
+            lastNote = Optional.empty();
+        } else if (order instanceof Order.Release) {
+            lastNote = Optional.empty();
         }
     }
 
@@ -217,11 +225,17 @@ public final class DataMemory {
                 && !view.isUnproven();
     }
 
-    /** The note for what a primary has written since the last one. */
+    /** The note for what a primary has written since the last one, whatever {@code FUNCTION FLUSH} or {@code RESTORE} has made of that. */
     public Lineage next(String replicationId, long offset) {
-        return newest.flatMap(DataReport::lineage)
+        String runId = newest.map(DataReport::runId).orElse("");
+        Lineage next = lastNote.filter(note ->
+                        note.runId().equals(runId) && note.replicationId().equals(replicationId))
+                .map(Note::lineage)
+                .or(() -> newest.flatMap(DataReport::lineage))
                 .orElse(Lineage.NONE)
                 .reached(replicationId, offset, election)
                 .outliving(outlived);
+        lastNote = Optional.of(new Note(runId, replicationId, next));
+        return next;
     }
 }
