@@ -5,6 +5,7 @@ import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.cli.process.RedisAccess;
 import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.resp.Keyspace;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
@@ -134,10 +135,9 @@ final class SourceFinder {
 
     /** Complains of keys in a database that nobody has thought of. Valkey 9 has several in a cluster too. */
     private void checkDatabases(NodeLink link) throws IOException {
-        for (String line : link.require("INFO", "keyspace").text().lines().toList()) {
-            if (line.matches("db[0-9]+:.*")) {
-                options.databases().takes(Integer.parseInt(line.replaceAll("db([0-9]+):.*", "$1")));
-            }
+        for (int database :
+                Keyspace.parse(link.require("INFO", "keyspace").text()).otherDatabases()) {
+            options.databases().takes(database);
         }
     }
 
