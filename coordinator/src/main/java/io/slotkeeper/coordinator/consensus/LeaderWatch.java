@@ -45,6 +45,7 @@ final class LeaderWatch implements AutoCloseable {
     private static final long ALONE_MILLIS = 2000;
 
     private final RaftServer server;
+    private final PeerRequests requests;
     private final RaftGroupId group;
     private final String self;
     private final Supplier<List<RaftPeer>> voters;
@@ -103,6 +104,7 @@ final class LeaderWatch implements AutoCloseable {
      */
     LeaderWatch(
             RaftServer server,
+            PeerRequests requests,
             RaftGroupId group,
             Supplier<List<RaftPeer>> voters,
             Supplier<Optional<String>> leader,
@@ -110,6 +112,7 @@ final class LeaderWatch implements AutoCloseable {
             Optional<ClusterIdentity> identity) {
         this.tls = identity.map(own -> GrpcUtil.buildSslContextForClient(RatisProperties.tls(own)));
         this.server = server;
+        this.requests = requests;
         this.self = Voter.idOf(server.getId().toString());
         this.group = group;
         this.voters = voters;
@@ -207,7 +210,7 @@ final class LeaderWatch implements AutoCloseable {
     /** What a leader asks of its heir when it hands over. Refused in a newer term than that of the last entry. */
     private void stand(RaftPeerId gone) throws IOException {
         TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
-        server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+        requests.startElection(StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(gone.toByteString())
                         .setReplyId(server.getId().toByteString())

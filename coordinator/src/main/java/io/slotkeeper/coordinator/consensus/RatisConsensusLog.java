@@ -62,20 +62,22 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.failure = machine.failure()
                 .whenComplete((cause, none) -> directory.spareRoom().giveUp());
         List<Voter> known = directory.startingWith(options.peers());
+        PeerRequests requests = new PeerRequests();
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
                 .setGroup(members.of(known))
                 .setStateMachine(machine)
                 .setOption(directory.isNew() ? StartupOption.FORMAT : StartupOption.RECOVER)
                 .setProperties(RatisProperties.of(options, directory.storage(), known.size() == 1, tuning))
-                .setParameters(RatisProperties.connections(options.identity()))
+                .setParameters(RatisProperties.connections(options.identity(), requests))
                 .build();
+        requests.deliverTo(server);
         machine.readTermFrom(this::ledTerm);
         this.proposer = new Proposer(server, group, proposals, this::leader);
         this.voters = new VoterConnections(
                 server, group, () -> members.current(server), () -> !isLeader() && leader().isPresent());
         this.leaderWatch = new LeaderWatch(
-                server, group, () -> members.current(server), this::leader, contact, options.identity());
+                server, requests, group, () -> members.current(server), this::leader, contact, options.identity());
         this.diskWatch = new DiskWatch(directory.spareRoom(), directory.voteFile(), machine.failure()::complete);
     }
 

@@ -57,8 +57,9 @@ final class RatisProperties {
     }
 
     /** Whoever wants to take part has to be a coordinator. */
-    static Parameters connections(Optional<ClusterIdentity> identity) {
+    static Parameters connections(Optional<ClusterIdentity> identity, PeerRequests requests) {
         Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, services) -> server.intercept(requests));
         identity.ifPresent(own -> GrpcConfigKeys.TLS.setConf(parameters, tls(own)));
         return parameters;
     }
@@ -83,6 +84,9 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
         // The commit index is found again at a restart: writing it into the log would be a second write per commit.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        // With it a follower acknowledges entries without writing them, if others from the same index on are being
+        // written.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);

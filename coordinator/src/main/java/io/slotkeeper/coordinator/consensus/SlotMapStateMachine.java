@@ -7,6 +7,8 @@ import io.slotkeeper.core.record.RecordCodec;
 import io.slotkeeper.core.record.SlotMapRecord;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,9 @@ final class SlotMapStateMachine extends BaseStateMachine {
     private volatile boolean leading;
     private volatile boolean closing;
     private volatile boolean hasSnapshot;
+    /** Where Ratis puts the snapshot of a leader together. */
+    private volatile Path incoming;
+
     private volatile Optional<String> leader = Optional.empty();
 
     /** @param voters told who votes, whenever the log says it */
@@ -88,6 +93,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         super.initialize(server, group, raftStorage);
+        incoming = raftStorage.getStorageDir().getTmpDir().toPath();
         getLifeCycle().startAndTransition(() -> {
             storage.init(raftStorage);
             if (loadSnapshot()) {
@@ -96,8 +102,15 @@ final class SlotMapStateMachine extends BaseStateMachine {
         });
     }
 
+    /** A leader's snapshot has come whole, and is about to take the place of this one's snapshots and log. */
     @Override
     public void pause() {
+        try {
+            SnapshotFile.forceAll(incoming);
+        } catch (IOException e) {
+            failure.complete(e);
+            throw new UncheckedIOException(e);
+        }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }

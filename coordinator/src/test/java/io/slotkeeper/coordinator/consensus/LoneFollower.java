@@ -1,0 +1,162 @@
+package io.slotkeeper.coordinator.consensus;
+
+import io.slotkeeper.testkit.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.ProtoUtils;
+
+/** A Ratis server as coordinators set it up. The test speaks for its peers, c1 in term 1 and c2 in term 2, and they answer nothing. */
+final class LoneFollower implements AutoCloseable {
+    final RaftServer.Division division;
+
+    private final RaftGroupId group = RaftGroupId.randomId();
+    private final ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final int port = FreePorts.reserve();
+    private final RaftServer server;
+    private final ManagedChannel channel;
+    private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+
+    LoneFollower(Path directory) throws IOException {
+        ConsensusOptions options = new ConsensusOptions(
+                "c3", new TreeMap<>(Map.of("c3", "127.0.0.1:" + port)), directory, Optional.empty());
+        PeerRequests requests = new PeerRequests();
+        server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf("c3"))
+                .setGroup(RaftGroup.valueOf(group, voters(3)))
+                .setStateMachine(new BaseStateMachine() {
+                    /** The log's own flush waits for this one. */
+                    @Override
+                    public CompletableFuture<Void> flush(long index) {
+                        return disk;
+                    }
+                })
+                .setProperties(RatisProperties.of(options, directory, false, ConsensusTuning.DEFAULT))
+                .setParameters(RatisProperties.connections(Optional.empty(), requests))
+                .build();
+        requests.deliverTo(server);
+        server.start();
+        division = server.getDivision(group);
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .proxyDetector(target -> null)
+                .usePlaintext()
+                .build();
+    }
+
+    private List<RaftPeer> voters(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(i -> RaftPeer.newBuilder()
+                        .setId("c" + i)
+                        .setAddress("127.0.0.1:" + silent.getLocalPort())
+                        .build())
+                .toList();
+    }
+
+    void stallDisk() {
+        disk = new CompletableFuture<>();
+    }
+
+    void freeDisk() {
+        disk.complete(null);
+    }
+
+    TermIndex lastEntry() {
+        return division.getRaftLog().getLastEntryTermIndex();
+    }
+
+    /** An entry that says who votes, as the first of each term does. */
+    LogEntryProto entry(long term, long index, int voters) {
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(
+                        RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(voters(voters))))
+                .build();
+    }
+
+    /** Of the leader of a term: so many entries from the first on, none of them committed. */
+    AppendEntriesRequestProto.Builder entries(long term, int count) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(from(term))
+                .setLeaderTerm(term)
+                .setLeaderCommit(-1)
+                .addAllEntries(IntStream.range(0, count)
+                        .mapToObj(index -> entry(term, index, 3))
+                        .toList());
+    }
+
+    /** In a stream of its own. The answer is the index that it acknowledges; -1 for none. */
+    CompletableFuture<Long> send(AppendEntriesRequestProto.Builder request) {
+        CompletableFuture<Long> acknowledged = new CompletableFuture<>();
+        RaftServerProtocolServiceGrpc.newStub(channel)
+                .appendEntries(new StreamObserver<>() {
+                    @Override
+                    public void onNext(AppendEntriesReplyProto reply) {
+                        acknowledged.complete(reply.getMatchIndex());
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        acknowledged.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        acknowledged.cancel(false);
+                    }
+                })
+                .onNext(request.build());
+        return acknowledged;
+    }
+
+    boolean votesFor(long term, TermIndex lastOfCandidate) {
+        return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .requestVote(RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(from(term))
+                        .setCandidateTerm(term)
+                        .setCandidateLastEntry(lastOfCandidate.toProto())
+                        .build())
+                .getServerReply()
+                .getSuccess();
+    }
+
+    private RaftRpcRequestProto.Builder from(long term) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group))
+                .setRequestorId(RaftPeerId.valueOf("c" + term).toByteString())
+                .setReplyId(server.getId().toByteString());
+    }
+
+    @Override
+    public void close() throws IOException {
+        freeDisk();
+        channel.shutdownNow();
+        silent.close();
+        server.close();
+        FreePorts.release(port);
+    }
+}
