@@ -2,10 +2,10 @@ package io.slotkeeper.coordinator.consensus;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -19,31 +19,50 @@ final class Appends {
     private Appends() {}
 
     /** Returns what Ratis is to get next, with no other request in between. Waits for the disk only if the entries overlap the log. */
-    static AppendEntriesRequestProto prepare(RaftServer server, AppendEntriesRequestProto request)
+    static AppendEntriesRequestProto prepare(RaftServer.Division follower, AppendEntriesRequestProto sent)
             throws IOException, InterruptedException {
-        Optional<RaftServer.Division> follower = overlapped(server, request);
-        if (follower.isPresent()) {
-            truncate(server, follower.get().getRaftLog(), request);
-            awaitFlush(follower.get());
+        AppendEntriesRequestProto request = sent.hasPreviousLog() ? sent : committingOnlyItsOwn(sent);
+        if (!overlaps(follower, request)) {
+            return request;
         }
-        return request.hasPreviousLog() ? request : committingOnlyItsOwn(request);
+        truncate(follower.getRaftServer(), follower.getRaftLog(), request);
+        awaitFlush(follower);
+        return reachingTheVoters(follower, request);
     }
 
-    /** Empty also for a request that Ratis is going to refuse, with its own reason. */
-    private static Optional<RaftServer.Division> overlapped(RaftServer server, AppendEntriesRequestProto request) {
-        if (request.getEntriesCount() == 0) {
-            return Optional.empty();
+    /** Ratis refuses the snapshot of a deposed leader, and yet takes its voters. */
+    static InstallSnapshotRequestProto prepare(RaftServer.Division follower, InstallSnapshotRequestProto request) {
+        return request.getLeaderTerm() < follower.getInfo().getCurrentTerm()
+                ? request.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
+                : request;
+    }
+
+    /** Not if Ratis is going to refuse it, with its own reason. */
+    private static boolean overlaps(RaftServer.Division follower, AppendEntriesRequestProto request) {
+        RaftLog log = follower.getRaftLog();
+        return request.getEntriesCount() > 0
+                && follower.getInfo().isAlive()
+                && request.getEntries(0).getIndex() < log.getNextIndex()
+                && request.getEntries(0).getIndex() > log.getLastCommittedIndex()
+                && request.getLeaderTerm() >= follower.getInfo().getCurrentTerm()
+                && ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId())
+                        .equals(follower.getMemberId().getGroupId());
+    }
+
+    /** Ratis forgets voters that the log names behind a request. One that was overtaken is continued with what the same leader has sent since. */
+    private static AppendEntriesRequestProto reachingTheVoters(
+            RaftServer.Division follower, AppendEntriesRequestProto request) throws IOException {
+        RaftLog log = follower.getRaftLog();
+        long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
+        long voters = follower.getRaftConf().getLogEntryIndex();
+        if (voters <= last || !log.contains(TermIndex.valueOf(request.getLeaderTerm(), voters))) {
+            return request;
         }
-        try {
-            return Optional.of(server.getDivision(
-                            ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId())))
-                    .filter(division -> division.getInfo().isAlive()
-                            && request.getLeaderTerm() >= division.getInfo().getCurrentTerm())
-                    .filter(division -> request.getEntries(0).getIndex()
-                            < division.getRaftLog().getNextIndex());
-        } catch (IOException otherGroup) {
-            return Optional.empty();
+        AppendEntriesRequestProto.Builder longer = request.toBuilder();
+        for (long index = last + 1; index <= voters; index++) {
+            longer.addEntries(log.get(index));
         }
+        return longer.build();
     }
 
     /** By a request of its own: Ratis forgets the voters that a request names if it truncates the log for it. */
@@ -70,12 +89,16 @@ final class Appends {
     private static void awaitFlush(RaftServer.Division follower) throws InterruptedException {
         RaftLog log = follower.getRaftLog();
         long last = log.getNextIndex() - 1;
-        // A leader's snapshot sets the flush index back to its own, whatever is on the disk behind it.
         while (log.getFlushIndex() < last
-                && log.getFlushIndex() > log.getSnapshotIndex()
+                && knowsItsFlush(log)
                 && follower.getInfo().isAlive()) {
             Thread.sleep(LOOK_MILLIS);
         }
+    }
+
+    /** A leader's snapshot sets the flush index back to its own, whatever is on the disk behind it. */
+    private static boolean knowsItsFlush(RaftLog log) {
+        return log.getSnapshotIndex() < 0 || log.getFlushIndex() > log.getSnapshotIndex();
     }
 
     /** Ratis takes "no previous entry" for entry 0, and would commit one that it has not compared with the leader's. */

@@ -71,8 +71,16 @@ final class GroupMembers {
         });
     }
 
-    /** Commits that it has one, under this name and no other; blocks. */
+    /**
+     * Commits that it has one, under this name and no other; blocks. One that has moved loses its former vote first: a leader that Ratis elects in the middle
+     * of a change asks only the new voters, so the two groups must differ by no more than one.
+     */
     void include(RaftServer server, Voter voter) {
+        if (voters(server).stream()
+                .anyMatch(former ->
+                        former.id().equals(voter.id()) && !former.name().equals(voter.name()))) {
+            expel(server, voter.id());
+        }
         exclusively(() -> {
             requireNoRemnantOf(server, voter.id());
             change(

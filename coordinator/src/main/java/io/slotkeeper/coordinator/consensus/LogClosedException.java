@@ -12,4 +12,8 @@ final class LogClosedException extends IOException {
                         + " has failed, as the lines before say. `slotkeeper coordinator list` shows who belongs to the group; start"
                         + " it again if it does, or if it was being added");
     }
+
+    LogClosedException(String why) {
+        super(why);
+    }
 }

@@ -26,7 +26,8 @@ final class PeerRequests implements ServerInterceptor {
     private static final long LONGEST_WAIT_SECONDS = 5;
 
     private final Lock turn = new ReentrantLock(true);
-    private volatile RaftServer server;
+
+    private volatile RaftServer.Division server;
 
     @FunctionalInterface
     private interface Delivery {
@@ -34,13 +35,13 @@ final class PeerRequests implements ServerInterceptor {
     }
 
     /** Before the server starts; it is built with this. */
-    void deliverTo(RaftServer built) {
+    void deliverTo(RaftServer.Division built) {
         server = built;
     }
 
     /** For a request that comes from this process. */
     void startElection(StartLeaderElectionRequestProto request) throws IOException {
-        inTurn(() -> server.startLeaderElection(request));
+        inTurn(() -> server.getRaftServer().startLeaderElection(request));
     }
 
     @Override
@@ -55,6 +56,7 @@ final class PeerRequests implements ServerInterceptor {
                 throw new IOException("the log has been busy with other requests for " + LONGEST_WAIT_SECONDS + " s");
             }
             try {
+                OwnVote.awaitWritten(server);
                 delivery.run();
             } finally {
                 turn.unlock();
@@ -80,8 +82,8 @@ final class PeerRequests implements ServerInterceptor {
         public void onMessage(Q request) {
             if (request instanceof AppendEntriesRequestProto append) {
                 deliver(() -> super.onMessage((Q) Appends.prepare(server, append)));
-            } else if (request instanceof InstallSnapshotRequestProto) {
-                deliver(() -> super.onMessage(request));
+            } else if (request instanceof InstallSnapshotRequestProto snapshot) {
+                deliver(() -> super.onMessage((Q) Appends.prepare(server, snapshot)));
             } else {
                 // A vote in advance changes nothing, and the request whose turn it is elsewhere may wait for it.
                 elects = request instanceof StartLeaderElectionRequestProto

@@ -71,7 +71,7 @@ public final class RatisConsensusLog implements ConsensusLog {
                 .setProperties(RatisProperties.of(options, directory.storage(), known.size() == 1, tuning))
                 .setParameters(RatisProperties.connections(options.identity(), requests))
                 .build();
-        requests.deliverTo(server);
+        requests.deliverTo(server.getDivision(group));
         machine.readTermFrom(this::ledTerm);
         this.proposer = new Proposer(server, group, proposals, this::leader);
         this.voters = new VoterConnections(

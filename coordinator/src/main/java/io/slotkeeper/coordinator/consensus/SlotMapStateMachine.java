@@ -271,12 +271,30 @@ final class SlotMapStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
+        if (!closing && member.getPeerId().equals(newLeader)) {
+            requireElected();
+        }
         synchronized (delivery) {
             leader = Optional.ofNullable(newLeader).map(name -> Voter.idOf(name.toString()));
             if (leading && !member.getPeerId().equals(newLeader)) {
                 leading = false;
                 listener.leadershipLost(leader);
             }
+        }
+    }
+
+    /** Before the first entry of a term: another one may have won it, and write other entries under the same numbers. */
+    private void requireElected() {
+        try {
+            if (!OwnVote.isCast(getServer().join().getDivision(getGroupId()))) {
+                LogClosedException closed = new LogClosedException(
+                        "it was held up during an election, and would have led a term that it has not won; start it again");
+                failure.complete(closed);
+                throw new IllegalStateException(closed);
+            }
+        } catch (IOException e) {
+            failure.complete(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +90,25 @@ class FollowerIT {
     @Test
     void votersThatComeWithATruncationCount() {
         assertAcknowledged(follower.entries(2, 1).addEntries(follower.entry(2, 1, 4)), 1);
+
+        assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
+    }
+
+    @Test
+    void aRequestThatWasOvertakenLeavesTheVotersAsTheyAre() {
+        assertAcknowledged(follower.entries(1, 1).addEntries(follower.entry(1, 1, 4)), 1);
+
+        assertThat(follower.send(follower.entries(1, 1))).succeedsWithin(SOON);
+
+        assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
+    }
+
+    @Test
+    void theSnapshotOfADeposedLeaderLeavesTheVotersAsTheyAre() {
+        assertAcknowledged(follower.entries(1, 1).addEntries(follower.entry(1, 1, 4)), 1);
+        assertAcknowledged(follower.entries(2, 0), -1);
+
+        assertThat(follower.sendSnapshot(1)).succeedsWithin(SOON).isEqualTo(InstallSnapshotResult.NOT_LEADER);
 
         assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
     }

@@ -10,9 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -58,7 +63,7 @@ final class LoneFollower implements AutoCloseable {
                 .setProperties(RatisProperties.of(options, directory, false, ConsensusTuning.DEFAULT))
                 .setParameters(RatisProperties.connections(Optional.empty(), requests))
                 .build();
-        requests.deliverTo(server);
+        requests.deliverTo(server.getDivision(group));
         server.start();
         division = server.getDivision(group);
         channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
@@ -111,30 +116,52 @@ final class LoneFollower implements AutoCloseable {
 
     /** In a stream of its own. The answer is the index that it acknowledges; -1 for none. */
     CompletableFuture<Long> send(AppendEntriesRequestProto.Builder request) {
-        CompletableFuture<Long> acknowledged = new CompletableFuture<>();
-        RaftServerProtocolServiceGrpc.newStub(channel)
-                .appendEntries(new StreamObserver<>() {
+        return ask(
+                RaftServerProtocolServiceGrpc.newStub(channel)::appendEntries,
+                request.build(),
+                AppendEntriesReplyProto::getMatchIndex);
+    }
+
+    /** The first part of a snapshot of the first entry. */
+    CompletableFuture<InstallSnapshotResult> sendSnapshot(long term) {
+        InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(from(term))
+                .setLeaderTerm(term)
+                .setLastRaftConfigurationLogEntryProto(entry(term, 0, 3));
+        request.getSnapshotChunkBuilder()
+                .setTermIndex(TermIndex.valueOf(term, 0).toProto());
+        return ask(
+                RaftServerProtocolServiceGrpc.newStub(channel)::installSnapshot,
+                request.build(),
+                InstallSnapshotReplyProto::getResult);
+    }
+
+    private static <Q, A, T> CompletableFuture<T> ask(
+            Function<StreamObserver<A>, StreamObserver<Q>> call, Q request, Function<A, T> gist) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        call.apply(new StreamObserver<>() {
                     @Override
-                    public void onNext(AppendEntriesReplyProto reply) {
-                        acknowledged.complete(reply.getMatchIndex());
+                    public void onNext(A reply) {
+                        answer.complete(gist.apply(reply));
                     }
 
                     @Override
                     public void onError(Throwable failure) {
-                        acknowledged.completeExceptionally(failure);
+                        answer.completeExceptionally(failure);
                     }
 
                     @Override
                     public void onCompleted() {
-                        acknowledged.cancel(false);
+                        answer.cancel(false);
                     }
                 })
-                .onNext(request.build());
-        return acknowledged;
+                .onNext(request);
+        return answer;
     }
 
     boolean votesFor(long term, TermIndex lastOfCandidate) {
         return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
                 .requestVote(RequestVoteRequestProto.newBuilder()
                         .setServerRequest(from(term))
                         .setCandidateTerm(term)

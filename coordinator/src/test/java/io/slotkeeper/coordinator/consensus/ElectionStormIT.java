@@ -1,0 +1,67 @@
+package io.slotkeeper.coordinator.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.record.HistoryEntry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** New groups of five whose leaders resign and depose each other, while records are proposed to whoever takes itself for one. */
+@EnabledIfSystemProperty(
+        named = "slotkeeper.storm.rounds",
+        matches = "[0-9]+",
+        disabledReason = "a storm runs for -Dslotkeeper.storm.rounds")
+class ElectionStormIT {
+    private static final ConsensusTuning IMPATIENT = ConsensusTuning.DEFAULT.withSilenceMillis(15);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
+    /** All of them fit into the history. */
+    private static final int RECORDS = 150;
+
+    @Test
+    void allEndAlikeWithEveryAcknowledgedRecord(@TempDir Path directory) {
+        for (int round = 0; round < Integer.getInteger("slotkeeper.storm.rounds"); round++) {
+            try (LogGroup group = new LogGroup(directory.resolve("round" + round), 5, IMPATIENT).startAll()) {
+                Set<String> acknowledged = propose(group);
+
+                RatisConsensusLog first = group.running.get("c1");
+                Awaitility.await()
+                        .atMost(LONGEST)
+                        .untilAsserted(() -> group.running.forEach((id, log) -> {
+                            assertThat(log.failed()).as(id).isNotDone();
+                            assertThat(log.state().history())
+                                    .as(id)
+                                    .isEqualTo(first.state().history())
+                                    .map(HistoryEntry::text)
+                                    .containsAll(acknowledged);
+                        }));
+                assertThat(acknowledged).isNotEmpty();
+                System.out.printf("%d records acknowledged in %d terms%n", acknowledged.size(), first.term());
+            }
+        }
+    }
+
+    private static Set<String> propose(LogGroup group) {
+        Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+        AtomicInteger proposed = new AtomicInteger();
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(LONGEST).until(() -> {
+            group.running.values().stream().filter(ConsensusLog::isLeader).forEach(leader -> {
+                int number = proposed.incrementAndGet();
+                CompletionStage<Void> unused = leader.propose(LogGroup.note(number))
+                        .thenRun(() -> acknowledged.add(LogGroup.note(number).text()));
+                if (number % 10 == 1) {
+                    leader.resign();
+                }
+            });
+            return proposed.get() >= RECORDS;
+        });
+        return acknowledged;
+    }
+}
