@@ -128,6 +128,7 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
             channel.force(true);
         }
         Files.move(temporary, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Fsync.names(root);
     }
 
     /** @throws DataDirectoryException if it is another coordinator's, or of one that has been taken out of its group */

@@ -50,6 +50,7 @@ final class LogInspection {
     /** @throws DataDirectoryException at the first thing that is wrong */
     void run() throws IOException {
         requireDirectory(group);
+        InterruptedRenames.mend(group);
         inspectSnapshots();
         List<Segment> segments = segments();
         for (Segment segment : segments) {
@@ -61,6 +62,8 @@ final class LogInspection {
                     "ends at entry " + covered + ", but entry " + watermark + " had been applied");
         }
         inspectMetadata(!segments.isEmpty() || covered >= 0);
+        // Ratis takes all that it reads for flushed, also what a killed process has only written.
+        Fsync.tree(group);
     }
 
     private void inspectSnapshots() throws IOException {
@@ -122,8 +125,16 @@ final class LogInspection {
         if (!scan.problem().isEmpty()) {
             cutTornEnd(segment, scan);
         }
+        if (segment.open() && scan.lastIndex() >= segment.first() && scan.lastIndex() < covered) {
+            close(segment, scan);
+        }
         covered = Math.max(covered, scan.lastIndex());
         lastTerm = Math.max(lastTerm, scan.lastTerm());
+    }
+
+    /** A leader's snapshot has overtaken it. Ratis drops it only when it is closed, and can append nothing behind the gap. */
+    private static void close(Segment segment, SegmentScan scan) throws IOException {
+        Files.move(segment.file(), segment.file().resolveSibling("log_" + segment.first() + "-" + scan.lastIndex()));
     }
 
     private void cutTornEnd(Segment segment, SegmentScan scan) throws IOException {

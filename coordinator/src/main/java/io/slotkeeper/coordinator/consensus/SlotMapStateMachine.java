@@ -106,7 +106,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            SnapshotFile.forceAll(incoming);
+            Fsync.tree(incoming);
         } catch (IOException e) {
             failure.complete(e);
             throw new UncheckedIOException(e);

@@ -1,0 +1,76 @@
+package io.slotkeeper.coordinator.consensus;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives files of Ratis their names back that a crash has left under temporary ones. Stateless; methods block. */
+final class InterruptedRenames {
+    private static final Logger LOG = LoggerFactory.getLogger(InterruptedRenames.class);
+
+    private record Vote(long term, boolean given) {
+        boolean isAfter(Vote other) {
+            return term > other.term || (term == other.term && given && !other.given);
+        }
+    }
+
+    private InterruptedRenames() {}
+
+    /** @param group Ratis's directory, before it is read */
+    static void mend(Path group) throws IOException {
+        keepNewestVote(VoteFile.in(group));
+        bringSnapshotsBack(group.resolve("sm"));
+    }
+
+    /** Ratis flushes a vote, and gives it before its new name is on the disk. At its start it would delete it. */
+    private static void keepNewestVote(Path file) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Optional<Vote> written = read(temporary);
+        if (written.isPresent() && read(file).filter(written.get()::isAfter).isPresent()) {
+            rename(temporary, file);
+        }
+    }
+
+    /** Empty unless it is whole. */
+    private static Optional<Vote> read(Path file) throws IOException {
+        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        try {
+            Properties lines = new Properties();
+            lines.load(new StringReader(text));
+            long term = Long.parseLong(lines.getProperty("term", ""));
+            return Optional.ofNullable(lines.getProperty("votedFor"))
+                    .filter(candidate -> text.endsWith("\n"))
+                    .map(candidate -> new Vote(term, !candidate.isEmpty()));
+        } catch (IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** They were moved aside for a leader's, under a name with the time, and that has not taken their place. */
+    private static void bringSnapshotsBack(Path snapshots) throws IOException {
+        if (Files.exists(snapshots)) {
+            return;
+        }
+        try (Stream<Path> beside = Files.list(snapshots.getParent())) {
+            Optional<Path> aside = beside.filter(path -> path.toString().startsWith(snapshots + ".tmp"))
+                    .max(Comparator.naturalOrder());
+            if (aside.isPresent()) {
+                rename(aside.get(), snapshots);
+            }
+        }
+    }
+
+    private static void rename(Path from, Path to) throws IOException {
+        LOG.warn("{} was left by a crash; it becomes {}.", from, to.getFileName());
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+}
