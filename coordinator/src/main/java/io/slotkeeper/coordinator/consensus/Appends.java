@@ -41,12 +41,17 @@ final class Appends {
     private static boolean overlaps(RaftServer.Division follower, AppendEntriesRequestProto request) {
         RaftLog log = follower.getRaftLog();
         return request.getEntriesCount() > 0
-                && follower.getInfo().isAlive()
+                && isWriting(follower)
                 && request.getEntries(0).getIndex() < log.getNextIndex()
                 && request.getEntries(0).getIndex() > log.getLastCommittedIndex()
                 && request.getLeaderTerm() >= follower.getInfo().getCurrentTerm()
                 && ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId())
                         .equals(follower.getMemberId().getGroupId());
+    }
+
+    /** A log whose disk has failed is closed while its server still lives. */
+    private static boolean isWriting(RaftServer.Division follower) {
+        return follower.getInfo().isAlive() && follower.getRaftLog().isOpened();
     }
 
     /** Ratis forgets voters that the log names behind a request. One that was overtaken is continued with what the same leader has sent since. */
@@ -89,9 +94,7 @@ final class Appends {
     private static void awaitFlush(RaftServer.Division follower) throws InterruptedException {
         RaftLog log = follower.getRaftLog();
         long last = log.getNextIndex() - 1;
-        while (log.getFlushIndex() < last
-                && knowsItsFlush(log)
-                && follower.getInfo().isAlive()) {
+        while (log.getFlushIndex() < last && knowsItsFlush(log) && isWriting(follower)) {
             Thread.sleep(LOOK_MILLIS);
         }
     }
