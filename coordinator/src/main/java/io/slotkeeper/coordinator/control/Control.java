@@ -17,7 +17,6 @@ import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
@@ -84,9 +83,8 @@ public final class Control implements CoordinatorOperations {
         }
         if (verticle.leading()
                 && event instanceof ControlEvent.RecordApplied applied
-                && applied.record() instanceof OperationChanged change
                 && applied.outcome().rejection().isEmpty()) {
-            NoteLog.write(change, applied.outcome().state());
+            NoteLog.write(applied.record(), applied.outcome().state());
         }
     }
 

@@ -4,7 +4,9 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.LeaseChanged;
 import io.slotkeeper.core.record.OperationChanged;
+import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +40,16 @@ final class NoteLog {
                         promotion.phases()));
     }
 
-    /** Operations tell their course to the history by themselves. */
-    static void write(OperationChanged change, ClusterState after) {
+    /** Operations and leases tell their course to the history by themselves. */
+    static void write(SlotMapRecord applied, ClusterState after) {
+        if (applied instanceof OperationChanged change) {
+            writeCourse(change, after);
+        } else if (applied instanceof LeaseChanged change) {
+            write(new Effect.Note(Effect.Note.Level.INFO, change.shard(), change.code(), change.text()), after);
+        }
+    }
+
+    private static void writeCourse(OperationChanged change, ClusterState after) {
         after.operations().find(change.id()).ifPresent(operation -> {
             OperationStatus status = operation.status();
             Effect.Note.Level level =

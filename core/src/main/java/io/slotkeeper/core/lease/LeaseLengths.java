@@ -2,6 +2,7 @@ package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.LeaseTiming;
@@ -29,6 +30,7 @@ final class LeaseLengths {
     private static final long CPU_MILLIS_PER_LEASE = 200;
 
     private final LoopContext context;
+    private final Moment elected;
     private final Map<String, Renewals> renewals = new HashMap<>();
     private final Map<String, Long> longUntilNanos = new HashMap<>();
     private final Map<String, Given> given = new HashMap<>();
@@ -40,6 +42,7 @@ final class LeaseLengths {
     /** A leadership begins: what former leaders have granted is unknown. */
     LeaseLengths(LoopContext context) {
         this.context = context;
+        this.elected = context.now();
         context.state().map().shards().forEach(shard -> mayBeLong(shard.id()));
     }
 
@@ -103,7 +106,7 @@ final class LeaseLengths {
     private LeaseTiming wanted(Shard shard, AgentSession session, LeaseTiming present) {
         LeaseTiming usual = context.options().leases();
         Renewals course = renewals.computeIfAbsent(
-                shard.id(), id -> new Renewals(usual.leaseMillis(), present.leaseMillis(), context.now()));
+                shard.id(), id -> new Renewals(usual.leaseMillis(), present.leaseMillis(), elected, context.now()));
         course.renewed(session, context.lagMillis(), context.now());
         return usual.atLeast(Math.max(course.wantedMillis(), neededMillis(shard)));
     }

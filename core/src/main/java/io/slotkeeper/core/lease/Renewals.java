@@ -16,7 +16,8 @@ import io.slotkeeper.core.detect.ReportRhythm;
  *
  * A renewal takes as long as it takes the leader to hear the next heartbeat and to acknowledge it, whoever had no time: the agent, the leader,
  * or those who confirm the leadership. A network that was cut is another matter, and no reason to wait longer for the next one: the agent has sent
- * heartbeats meanwhile, and the leader was there to hear them.
+ * heartbeats meanwhile, and the leader was there to hear them. Nor is the leader's own lateness in its first seconds, in which everybody is busy with the
+ * loss of its predecessor: that passes before a longer lease could help.
  */
 public final class Renewals {
     /** The longest lease, as a multiple of the one of the settings. */
@@ -25,10 +26,12 @@ public final class Renewals {
     /** How long all must come in time before the lease gets shorter. */
     static final long STEADY_MILLIS = 120_000;
 
+    private static final long NEW_LEADER_MILLIS = 3000;
     private static final int LATE = 2;
     private static final int EARLY = 4;
 
     private final long usualMillis;
+    private final long electedNanos;
     private long wantedMillis;
     private String instance = "";
     private long heardNanos;
@@ -40,9 +43,11 @@ public final class Renewals {
      *
      * @param usualMillis the lease of the settings
      * @param presentMillis the present one
+     * @param elected when this leadership began
      */
-    public Renewals(long usualMillis, long presentMillis, Moment now) {
+    public Renewals(long usualMillis, long presentMillis, Moment elected, Moment now) {
         this.usualMillis = usualMillis;
+        this.electedNanos = elected.nanos();
         this.wantedMillis = Math.max(usualMillis, presentMillis);
         this.steadyNanos = now.nanos();
     }
@@ -55,16 +60,21 @@ public final class Renewals {
     public void renewed(AgentSession session, long lagMillis, Moment now) {
         String speaker = session.report().identity().instance();
         if (speaker.equals(instance) && !wasCutOff(session, lagMillis)) {
-            took(now.millisSince(heardNanos), now);
+            boolean leaderIsNew = now.millisSince(electedNanos) < NEW_LEADER_MILLIS;
+            took(leaderIsNew ? silentMillis(session) - lagMillis : now.millisSince(heardNanos), now);
         }
         instance = speaker;
         heardNanos = session.heardNanos();
         sequence = session.report().sequence();
     }
 
+    private long silentMillis(AgentSession session) {
+        return (session.heardNanos() - heardNanos) / 1_000_000;
+    }
+
     /** Most of the heartbeats that were due were sent and not heard. */
     private boolean wasCutOff(AgentSession session, long lagMillis) {
-        long silentMillis = (session.heardNanos() - heardNanos) / 1_000_000;
+        long silentMillis = silentMillis(session);
         long unheardMillis = (session.report().sequence() - sequence - 1) * ReportRhythm.LONGEST_MILLIS;
         return 2 * unheardMillis > silentMillis && 2 * lagMillis < silentMillis;
     }

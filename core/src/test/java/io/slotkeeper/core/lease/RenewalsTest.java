@@ -13,7 +13,7 @@ class RenewalsTest {
     private long now = 10_000;
     private long sequence;
     private long lagMillis;
-    private final Renewals renewals = new Renewals(1000, 0, at(now));
+    private final Renewals renewals = new Renewals(1000, 0, at(0), at(now));
 
     @Test
     void inTimeNothingChanges() {
@@ -80,7 +80,7 @@ class RenewalsTest {
 
     @Test
     void aNewLeaderBeginsWithWhatTheLogHas() {
-        assertThat(new Renewals(1000, 4000, at(0)).wantedMillis()).isEqualTo(4000);
+        assertThat(new Renewals(1000, 4000, at(0), at(0)).wantedMillis()).isEqualTo(4000);
     }
 
     private void renewSteadily(long millis) {

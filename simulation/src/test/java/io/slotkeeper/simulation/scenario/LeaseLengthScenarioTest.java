@@ -28,6 +28,29 @@ class LeaseLengthScenarioTest {
         assertThat(codes()).contains("LEASE_SHORTER");
     }
 
+    @ParameterizedTest
+    @CsvSource({"300, 0", "4000, 2000"})
+    void aLeaderThatIsLateMakesTheLeaseLongerUnlessItIsNew(long ledMillis, long expected) {
+        cluster.changeLeader();
+        cluster.run(ledMillis);
+
+        cluster.leader().process().pause(700);
+        cluster.run(1500);
+
+        assertThat(leaseMillis()).isEqualTo(expected);
+        assertThat(cluster.write(primary, 1)).isTrue();
+    }
+
+    @Test
+    void anAgentThatIsLateMakesTheLeaseOfANewLeaderLonger() {
+        cluster.changeLeader();
+        cluster.run(300);
+
+        delayRenewals();
+
+        assertThat(leaseMillis()).isEqualTo(2000);
+    }
+
     @Test
     void aSilentHostIsWaitedForAsLongAsItsLeaseLasts() {
         delayRenewals();
