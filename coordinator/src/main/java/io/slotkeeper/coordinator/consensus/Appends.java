@@ -49,7 +49,7 @@ final class Appends {
                         .equals(follower.getMemberId().getGroupId());
     }
 
-    /** A log whose disk has failed is closed while its server still lives. */
+    /** A log whose disk has failed may be closed while its server still lives. */
     private static boolean isWriting(RaftServer.Division follower) {
         return follower.getInfo().isAlive() && follower.getRaftLog().isOpened();
     }
