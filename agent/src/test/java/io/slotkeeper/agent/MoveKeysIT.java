@@ -1,8 +1,10 @@
 package io.slotkeeper.agent;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -11,6 +13,12 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +87,64 @@ class MoveKeysIT {
         assertWentAloneWithMoreTime(key);
     }
 
+    /** The target's agent stands still for two attempts, and then reads them one after the other. */
+    @Test
+    void attemptsThatWereGivenUpReplaceNothingThatClientsHaveWrittenSince() throws IOException {
+        String key = key(1, 0, 0);
+        source.command("SET", key, "old");
+        openSlots();
+        List<byte[]> late = List.of(unansweredAttempt(), unansweredAttempt());
+        source.command("DEL", key);
+        atTarget("SET", key, "new");
+
+        for (byte[] attempt : late) {
+            deliver(attempt);
+        }
+
+        assertThat(atTarget("GET", key)).isEqualTo("new");
+    }
+
+    @Test
+    void theCopyOfAnAttemptThatWasGivenUpIsReplacedWhileTheSourceHasTheKey() throws IOException {
+        String key = key(1, 0, 0);
+        source.command("SET", key, "old");
+        Order move = openSlots();
+        deliver(unansweredAttempt());
+        assertThat(atTarget("GET", key)).isEqualTo("old");
+        source.command("SET", key, "new");
+
+        moveAll(move);
+
+        assertThat(atTarget("GET", key)).isEqualTo("new");
+    }
+
+    /** What the source writes to a gate that does not answer. */
+    private byte[] unansweredAttempt() throws IOException {
+        try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Endpoint gate = new Endpoint(harness.id(1), mute.getInetAddress().getHostAddress(), mute.getLocalPort(), 0);
+            assertThat(harness.order(0, moveTo(gate)).text()).contains("IOERR");
+            try (Socket givenUp = mute.accept()) {
+                return givenUp.getInputStream().readAllBytes();
+            }
+        }
+    }
+
+    private void deliver(byte[] attempt) throws IOException {
+        try (Socket gate = new Socket(
+                InetAddress.getLoopbackAddress(), harness.last(1).guarding().importPort())) {
+            gate.setSoTimeout(30_000);
+            gate.getOutputStream().write(attempt);
+            BufferedReader answers = new BufferedReader(new InputStreamReader(gate.getInputStream(), US_ASCII));
+            assertThat(answers.readLine()).as("SELECT").isEqualTo("+OK");
+            assertThat(answers.readLine()).as("RESTORE").isNotNull();
+        }
+    }
+
+    private Object atTarget(String... command) {
+        target.command("ASKING");
+        return target.command(command);
+    }
+
     private void assertWentAloneWithMoreTime(String key) {
         assertThat(source.command("SLOWLOG", "GET", "10000").toString())
                 .containsPattern(", 0, 2[0-9]{3}, (REPLACE, )?KEYS, " + Pattern.quote(key + "]"));
@@ -94,7 +160,11 @@ class MoveKeysIT {
         mark(0, SlotMark.Kind.MIGRATING);
         source.command("CONFIG", "SET", "slowlog-max-len", "10000");
         source.command("CONFIG", "SET", "slowlog-log-slower-than", "0");
-        return new SlotOrder.MoveKeys(SLOTS, harness.endpoint(1), new MoveLimits(0, 500, 20, 0));
+        return moveTo(harness.endpoint(1));
+    }
+
+    private static Order moveTo(Endpoint target) {
+        return new SlotOrder.MoveKeys(SLOTS, target, new MoveLimits(0, 500, 20, 0));
     }
 
     /** A batch that a busy target does not take in time fails its order. */

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,8 @@ final class KeyMover {
     private int batches;
     private boolean bigOnItsWay;
     private boolean listing;
+    private boolean probing;
+    private boolean targetHasAnswered;
     private String problem = "";
     private long answeredNanos = System.nanoTime();
     /** Keys that were sent away. */
@@ -104,13 +108,17 @@ final class KeyMover {
 
     private void goOn() {
         while (!isOver() && mayFollow()) {
-            send(nextBatch());
+            if (found.getFirst().again() && !targetHasAnswered) {
+                probe(found.getFirst().keys().get(0));
+            } else {
+                send(nextBatch());
+            }
         }
         // Behind the last of the keys that are known: the node answers when they have gone.
         if (!isOver() && found.isEmpty() && !listing && lister.hasNext()) {
             list();
         }
-        if (batches == 0 && !listing) {
+        if (batches == 0 && !listing && !probing) {
             end.tryComplete(problem);
         }
     }
@@ -128,7 +136,7 @@ final class KeyMover {
     }
 
     private boolean mayFollow() {
-        if (found.isEmpty() || bigOnItsWay) {
+        if (found.isEmpty() || bigOnItsWay || probing) {
             return false;
         }
         return batches < (isBig(found.getFirst().keys().get(0)) ? 1 : BATCHES_AT_ONCE);
@@ -156,12 +164,33 @@ final class KeyMover {
         return WeighedKey.weigh(node, names, leftovers).onSuccess(this::add);
     }
 
+    /**
+     * Offers a copy, which replaces nothing. A target that is still silent would read a {@code REPLACE} later, when clients may have deleted the key
+     * here and written it there.
+     */
+    private void probe(WeighedKey key) {
+        probing = true;
+        migrate(key, millis -> command.copyOf(List.of(key.key()), millis)).onComplete(this::probed, end::tryFail);
+    }
+
+    private void probed(NodeReply reply) {
+        probing = false;
+        if (MigrateCommand.isFromTarget(reply)) {
+            targetHasAnswered = true;
+        } else if (reply.isError()) {
+            problem = problem.isEmpty() ? command.problem(reply) : problem;
+        } else {
+            // The key has gone. Those that were found with it are listed again, by the next order at the latest.
+            found.removeFirst();
+        }
+        goOn();
+    }
+
     private void send(Found batch) {
         batches++;
         long begun = System.nanoTime();
-        Future<NodeReply> answer = isBig(batch.keys().get(0))
-                ? sendBig(batch)
-                : node.run(command.of(batch.names(), batch.again(), TIMEOUT_MILLIS));
+        Future<NodeReply> answer =
+                migrate(batch.keys().get(0), millis -> command.of(batch.names(), batch.again(), millis));
         answer.onComplete(
                 reply -> {
                     batches--;
@@ -172,12 +201,16 @@ final class KeyMover {
                 end::tryFail);
     }
 
-    private Future<NodeReply> sendBig(Found key) {
+    private Future<NodeReply> migrate(WeighedKey first, LongFunction<Request> withinMillis) {
+        return isBig(first) ? migrateBig(first, withinMillis) : node.run(withinMillis.apply(TIMEOUT_MILLIS));
+    }
+
+    private Future<NodeReply> migrateBig(WeighedKey key, LongFunction<Request> withinMillis) {
         long millis = LEAST_BIG_KEY_MILLIS + key.bytes() / BYTES_PER_MILLI;
         LOG.info("Moving a key of {} bytes blocks the node for up to {} ms", key.bytes(), millis);
         bigOnItsWay = true;
         watch.excuse(millis);
-        return node.run(command.of(key.names(), key.again(), millis)).andThen(ended -> {
+        return node.run(withinMillis.apply(millis)).andThen(ended -> {
             bigOnItsWay = false;
             watch.expectAnswers();
         });

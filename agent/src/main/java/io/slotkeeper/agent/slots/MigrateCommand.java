@@ -12,6 +12,7 @@ import java.util.Optional;
 /** Builds {@code MIGRATE} to one node and reads what it answers. Passwords are in it: it is never logged. */
 final class MigrateCommand {
     private static final String DATABASE = "0";
+    private static final String TARGETS_ERROR = "ERR Target instance replied with error: ";
 
     private final Endpoint target;
     private final Optional<Credentials> credentials;
@@ -82,6 +83,11 @@ final class MigrateCommand {
         return reply.error().contains("IOERR");
     }
 
+    /** Whether the target has answered, be it with an error. */
+    static boolean isFromTarget(NodeReply reply) {
+        return reply.text().equals("OK") || reply.error().startsWith(TARGETS_ERROR);
+    }
+
     private static boolean isRefusal(String error) {
         return error.contains("NOAUTH")
                 || error.contains("WRONGPASS")
@@ -92,7 +98,6 @@ final class MigrateCommand {
     }
 
     private static String code(String error) {
-        return error.replaceFirst("^ERR Target instance replied with error: ", "")
-                .split(" ", 2)[0];
+        return error.replaceFirst("^" + TARGETS_ERROR, "").split(" ", 2)[0];
     }
 }
