@@ -49,6 +49,8 @@ public final class NodeLink implements Closeable {
         Socket plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
+            // Else the kernel goes on sending after a close or a kill, and an old write may replace a newer one.
+            plain.setSoLinger(true, 0);
             plain.setSoTimeout(ANSWER_MILLIS);
             plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
             NodeLink link = new NodeLink(node, access.tls().isPresent() ? secured(access, node, plain) : plain);

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeLinkIT {
@@ -29,6 +34,33 @@ class NodeLinkIT {
                     new NodeAccess(RedisAccess.none(), Optional.of(tls), false));
             group.server(0).sigstop();
             assertThat(CompletableFuture.runAsync(link::close)).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    /** A stopped server takes in a part of it, and the rest waits at the sender, as behind a network that is cut. */
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void whatWasStillOnItsWayDoesNotArriveAfterTheLinkIsClosed() throws IOException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "counts on the sizes of Linux's socket buffers");
+        try (LocalRedisGroup group = LocalRedisGroup.start(RedisBinary.find(), 1, options -> options);
+                RedisProbe probe = new RedisProbe(group.server(0).address())) {
+            try (NodeLink link = NodeLink.open(
+                    new ShardNode("", "127.0.0.1", group.server(0).port()),
+                    new NodeAccess(RedisAccess.none(), Optional.empty(), false))) {
+                link.require("CLIENT", "SETNAME", "given-up");
+                group.server(0).sigstop();
+                link.send(RespWriter.bytes("ECHO"), new byte[512 << 10]);
+                link.flush();
+            }
+
+            group.server(0).sigcont();
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> !probe.command("CLIENT", "LIST").toString().contains("given-up"));
+
+            assertThat(probe.command("INFO", "commandstats").toString())
+                    .contains("cmdstat_ping")
+                    .doesNotContain("cmdstat_echo");
         }
     }
 }
