@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -75,7 +76,9 @@ class MoveKeysIT {
         for (int i = 0; i < 20; i++) {
             source.command("RPUSH", key, "v".repeat(i == 19 ? 3_000_000 : 10_000));
         }
-        assertThat((Long) source.command("MEMORY", "USAGE", key)).isLessThan(1_000_000);
+        assumeTrue(
+                (Long) source.command("MEMORY", "USAGE", key) < 1_000_000,
+                "this server weighs lists exactly, as Redis 8.8 does");
         Order move = openSlots();
         target.command("CLIENT", "PAUSE", "60000", "WRITE");
         assertThat(harness.order(0, move).text()).contains("IOERR");
