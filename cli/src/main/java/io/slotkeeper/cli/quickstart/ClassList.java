@@ -36,12 +36,6 @@ record ClassList(List<String> lines) {
                     + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
                     + "|sun/security/(ec|jgss|pkcs1[12]|rsa|smartcardio|ssl|util/math|validator|x509))/.*");
 
-    /** The same, in packages that coordinators share with agents. */
-    private static final Pattern OF_AGENTS = Pattern.compile(
-            "(@lambda-proxy )?io/slotkeeper/("
-                    + "cli/process/Agent(Group|Settings)|bus/(LiteMember|MemberStart|PatientJoiner)"
-                    + "|core/lease/(DataMemory|Endorsements|Fencing|Lease(Effect|Event|Keeper)|LineageNote|Promises|WritePause))\\b.*");
-
     /** A method reference, which a class may have in several places; the factories of Hazelcast have each once. */
     private static final Pattern MAY_REPEAT = Pattern.compile("@lambda-proxy (?!\\S+SerializerHook |.* lambda\\$).*");
 
@@ -90,7 +84,6 @@ record ClassList(List<String> lines) {
     ClassList ofCoordinators() {
         return new ClassList(lines.stream()
                 .filter(OF_NO_COORDINATOR.asMatchPredicate().negate())
-                .filter(OF_AGENTS.asMatchPredicate().negate())
                 .toList());
     }
 }

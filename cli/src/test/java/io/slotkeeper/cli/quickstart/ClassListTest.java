@@ -23,8 +23,6 @@ class ClassListTest {
                 "java/lang/Object id: 0",
                 "io/slotkeeper/agent/Agent id: 1",
                 "@lambda-proxy io/slotkeeper/agent/Agent run ()Ljava/lang/Runnable; ()V",
-                "io/slotkeeper/core/lease/LeaseEvent$Granted",
-                "io/slotkeeper/core/lease/LeaseGrants",
                 "jdk/internal/net/http/HttpClientImpl id: 2",
                 "com/fasterxml/jackson/databind/ObjectMapper",
                 "com/fasterxml/jackson/databind/node/InternalNodeMapper",
@@ -36,7 +34,6 @@ class ClassListTest {
         assertThat(rehearsed.ofCoordinators().lines())
                 .containsExactly(
                         "java/lang/Object id: 0",
-                        "io/slotkeeper/core/lease/LeaseGrants",
                         "com/fasterxml/jackson/databind/node/ObjectNode",
                         "io/slotkeeper/coordinator/Coordinator id: 3",
                         "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V");
