@@ -35,6 +35,9 @@ final class ChangeScanner implements CommandScanner.Listener {
         /** All keys may have changed. */
         void allChanged();
 
+        /** A script stands there in place of its writes. */
+        void scriptRan();
+
         /** The node asks its replicas how far they are: for a client, or since it wants to end. */
         void confirmationWanted();
     }
@@ -120,6 +123,8 @@ final class ChangeScanner implements CommandScanner.Listener {
             changes.allChanged();
         } else if (name.equals("REPLCONF")) {
             changes.confirmationWanted();
+        } else if (KeyCommands.runsScript(name)) {
+            changes.scriptRan();
         }
     }
 

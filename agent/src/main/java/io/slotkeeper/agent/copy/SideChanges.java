@@ -10,14 +10,16 @@ import io.vertx.core.Promise;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Names keys that a module changes besides those of the command that its node replicates: RedisTimeSeries compacts into other series, and
- * tells its replicas of the first one only, since they do the same. The server names every changed key to whoever tracks all of them. All on
- * the agent's event loop.
+ * tells its replicas of the first one only, since they do the same. So with scripts, where Redis 6.2 is set to replicate them in place of
+ * their writes. The server names every changed key to whoever tracks all of them. All on the agent's event loop.
  */
 final class SideChanges {
     private static final String NAME = "slotkeeper-side-changes";
@@ -36,16 +38,15 @@ final class SideChanges {
         this.changed = changed;
     }
 
-    /** Whether a node has modules that may do so. */
+    /** Whether a node has modules that may do so, or replicates scripts. */
     static Future<Boolean> arePossible(NodeCommands node) {
-        return node.run(NodeRequests.of("MODULE", "LIST")).map(modules -> {
-            for (int i = 0; i < modules.size(); i++) {
-                if (!HARMLESS.contains(name(modules.element(i)))) {
-                    return true;
-                }
-            }
-            return false;
-        });
+        return node.run(List.of(NodeRequests.of("MODULE", "LIST"), NodeRequests.configGet("lua-replicate-commands")))
+                .map(replies -> mayChangeOthers(replies.get(0))
+                        || replies.get(1).fields().containsValue("no"));
+    }
+
+    private static boolean mayChangeOthers(NodeReply modules) {
+        return IntStream.range(0, modules.size()).anyMatch(i -> !HARMLESS.contains(name(modules.element(i))));
     }
 
     /** A module is a list of names and values. */

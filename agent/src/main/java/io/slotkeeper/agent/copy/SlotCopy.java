@@ -369,6 +369,13 @@ public final class SlotCopy {
             fail("the node's data set was deleted or exchanged");
         }
 
+        @Override
+        public void scriptRan() {
+            if (names.isPresent() && sideChanges.isEmpty()) {
+                fail("the node has begun to replicate scripts in place of their writes (lua-replicate-commands)");
+            }
+        }
+
         /** Clients ask for that too, as often as they like. */
         @Override
         public void confirmationWanted() {

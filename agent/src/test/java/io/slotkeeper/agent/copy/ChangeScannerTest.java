@@ -26,6 +26,11 @@ class ChangeScannerTest {
         }
 
         @Override
+        public void scriptRan() {
+            heard.add("SCRIPT");
+        }
+
+        @Override
         public void confirmationWanted() {
             heard.add("HOW FAR?");
         }

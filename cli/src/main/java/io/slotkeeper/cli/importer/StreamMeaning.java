@@ -14,6 +14,7 @@ import java.util.Set;
  * others with one key                        the value changes by what the command says
  * any other                                  every word may be a key whose value has changed
  * without words, or FLUSHALL and the like    everything may have changed
+ * a script                                   nobody knows: the import ends
  * </pre>
  *
  * <p>So no list of commands has to be complete: a word that is taken for a key costs one look at a key that does not exist.
@@ -65,6 +66,11 @@ final class StreamMeaning {
         List<byte[]> words = command.words();
         if (HARMLESS.contains(name)) {
             return;
+        }
+        if (KeyCommands.runsScript(name)) {
+            throw new IOException(
+                    "the source replicates scripts in place of their writes, so it does not say which keys they change."
+                            + " Tell it `CONFIG SET lua-replicate-commands yes`, or stop whoever runs them");
         }
         switch (name) {
             case "SELECT" -> listener.selected(Integer.parseInt(command.text(1)));

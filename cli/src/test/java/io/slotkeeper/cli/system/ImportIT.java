@@ -55,6 +55,10 @@ class ImportIT {
 
     /** In no cluster. */
     private void start(String... lines) {
+        start(RedisBinary.find(), lines);
+    }
+
+    private void start(RedisBinary binary, String... lines) {
         RedisServerOptions options = RedisServerOptions.in(temporary.resolve("source"), FreePorts.reserve())
                 .withSyncGuard(false)
                 .withLine("cluster-enabled no")
@@ -62,7 +66,7 @@ class ImportIT {
         for (String line : lines) {
             options = options.withLine(line);
         }
-        source = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SystemCluster.SOON);
+        source = new RedisServer(binary, options).start().awaitAnswering(SystemCluster.SOON);
         address = "redis://" + source.address();
     }
 
@@ -252,6 +256,32 @@ class ImportIT {
         });
 
         assertThat(importing.join().err()).contains("has broken off 5 dumps in a row");
+    }
+
+    @Test
+    void scriptsThatAreReplicatedInPlaceOfTheirWritesEndTheImport(SystemCluster cluster) {
+        start(RedisBinary.embedded(), "lua-replicate-commands no");
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            importing.freeze();
+            atSource("EVAL", "redis.call('INCR', 'unnamed')", "0");
+            importing.enter();
+            importing.thaw();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isEqualTo(1);
+            assertThat(importing.output()).contains("CONFIG SET lua-replicate-commands yes", "--resume");
+
+            atSource("CONFIG", "SET", "lua-replicate-commands", "yes");
+            atSource("INCR", "unnamed");
+            assertThat(cluster.cli("import", address, "--resume", "--cut-over").code())
+                    .isZero();
+            assertThat(client.get("unnamed")).isEqualTo("2");
+        }
     }
 
     private void atSource(String... command) {

@@ -88,4 +88,9 @@ public final class KeyCommands {
             default -> false;
         };
     }
+
+    /** Whether a command, named in capitals, runs a script, which may change keys that none of its words names. */
+    public static boolean runsScript(String name) {
+        return name.equals("EVAL") || name.equals("EVALSHA");
+    }
 }
