@@ -12,6 +12,7 @@ import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
+import java.util.regex.Pattern;
 
 /**
  * The functions that clients have loaded into a node. No slot holds them, so no move of slots brings them: but a new shard has none yet,
@@ -20,6 +21,7 @@ import io.vertx.core.net.NetSocket;
 public final class FunctionLibraries {
     private static final String NAME = "slotkeeper-functions";
     private static final String CODE = "library_code";
+    private static final Pattern THERE_ALREADY = Pattern.compile("-ERR Library '\\w+' already exists");
 
     private FunctionLibraries() {}
 
@@ -32,7 +34,7 @@ public final class FunctionLibraries {
                 .eventually(sockets::close);
     }
 
-    /** Brings them over a connection that is logged in: one library after the other, since the target refuses those that it has. */
+    /** Brings them over a connection that is logged in: one library after the other, since the target refuses those that it has. Fails with any other refusal. */
     static Future<Void> bring(NodeCommands node, NetSocket target) {
         return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
             RespWriter out = new RespWriter();
@@ -42,8 +44,19 @@ public final class FunctionLibraries {
                     load(library, out);
                 }
             }
-            return out.isEmpty() ? Future.succeededFuture() : Dialogue.tell(target, out);
+            return out.isEmpty()
+                    ? Future.succeededFuture()
+                    : Dialogue.read(target, out).compose(FunctionLibraries::requireLoaded);
         });
+    }
+
+    private static Future<Void> requireLoaded(String answers) {
+        return answers.lines()
+                .filter(line ->
+                        line.startsWith("-") && !THERE_ALREADY.matcher(line).matches())
+                .findFirst()
+                .map(refusal -> Future.<Void>failedFuture(TargetProblem.ofLibrary(refusal.substring(1))))
+                .orElse(Future.succeededFuture());
     }
 
     /** A library is a list of names and values. */

@@ -30,4 +30,12 @@ final class TargetProblem {
         }
         return "the target refused: " + error;
     }
+
+    /** As {@link #of}, for a library of functions. */
+    static String ofLibrary(String told) {
+        return told.startsWith("ERR ") || told.startsWith("NOPERM ")
+                ? MoveProblem.TARGET_REFUSES.say("the target does not take a library of the source's functions ("
+                        + NodeReply.withoutArguments(told) + ")")
+                : of(told);
+    }
 }

@@ -48,10 +48,11 @@ final class Functions {
         Map<String, String> present = LibraryLoader.named(codes);
         if (!present.equals(copied) || (again && !present.isEmpty())) {
             LibraryLoader loader = new LibraryLoader(target, listener);
-            loader.load(codes, true);
+            // First, also those that have changed: no function is taken while another library has one of its name.
             loader.delete(copied.keySet().stream()
-                    .filter(name -> !present.containsKey(name))
+                    .filter(name -> !copied.get(name).equals(present.get(name)))
                     .toList());
+            loader.load(codes, true);
             copied = present;
         }
     }

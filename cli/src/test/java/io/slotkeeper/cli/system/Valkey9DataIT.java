@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Transaction;
 
 /** What Valkey 9 holds comes whole through {@code import}, {@code backup} and {@code restore}. */
 class Valkey9DataIT extends SourceAndCluster {
@@ -46,5 +47,31 @@ class Valkey9DataIT extends SourceAndCluster {
         assertThat(names.keySet())
                 .allSatisfy(function -> assertThat(target.fcall(function.getBytes(ISO_8859_1), List.of(), List.of()))
                         .isEqualTo("é".getBytes(ISO_8859_1)));
+    }
+
+    @Test
+    void functionsThatChangeTheirLibraryMeanwhileArrive() {
+        source.functionLoad(library("former", "renamed"));
+        source.functionLoad(library("left", "first"));
+        source.functionLoad(library("right", "second"));
+
+        importWhile(() -> {
+            try (Transaction together = source.multi()) {
+                together.functionFlush();
+                together.functionLoad(library("present", "renamed"));
+                together.functionLoad(library("left", "second"));
+                together.functionLoad(library("right", "first"));
+                together.exec();
+            }
+        });
+
+        assertThat(List.of("renamed", "first", "second"))
+                .map(function -> target.fcall(function, List.of(), List.of()))
+                .containsExactly("present", "right", "left");
+    }
+
+    private static String library(String name, String function) {
+        return "#!lua name=%1$s\nredis.register_function('%2$s', function() return '%1$s' end)"
+                .formatted(name, function);
     }
 }

@@ -1,0 +1,62 @@
+package io.slotkeeper.agent;
+
+import static io.slotkeeper.agent.CopySlotsIT.ask;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import org.junit.jupiter.api.Test;
+
+/** Copies of slots meet the scripts and functions of clients. */
+class CopyScriptsIT {
+    private static final String COUNTER = "{queue}:count";
+    private static final CopyOrders COPY = CopyOrders.of(SlotSet.parse(Integer.toString(KeySlot.of(COUNTER))));
+
+    @Test
+    void writesOfScriptsArriveThoughTheStreamDoesNotNameTheirKeys() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.embedded())) {
+            count(harness);
+            COPY.prepare(harness);
+            COPY.catchUp(harness);
+            ask(harness, 0, "CONFIG", "SET", "lua-replicate-commands", "no");
+            count(harness);
+            assertThat(COPY.refusalToFinish(harness)).contains("lua-replicate-commands");
+            harness.done(0, COPY.order(harness, CopyStep.STOP));
+
+            COPY.catchUp(harness);
+            count(harness);
+            COPY.complete(harness, CopyStep.FINISH);
+
+            try (RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+                target.command("ASKING");
+                assertThat(target.command("GET", COUNTER)).isEqualTo("3");
+            }
+        }
+    }
+
+    @Test
+    void nothingIsCopiedWhileTheTargetRefusesALibrary() {
+        assumeTrue(RedisBinary.find().major() >= 7, "functions came with Redis 7");
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
+            ask(harness, 0, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION);
+            ask(harness, 1, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION.replace("name=answers", "name=former"));
+            COPY.prepare(harness);
+
+            assertThat(harness.order(0, COPY.order(harness, CopyStep.BEGIN)).text())
+                    .startsWith("TARGET_REFUSES: ")
+                    .contains("Function answer already exists");
+
+            ask(harness, 1, "FUNCTION", "DELETE", "former");
+            COPY.catchUp(harness);
+            assertThat(ask(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
+        }
+    }
+
+    private static void count(AgentHarness harness) {
+        ask(harness, 0, "EVAL", "redis.call('INCR', KEYS[1] .. ':count')", "1", "{queue}");
+    }
+}
