@@ -96,14 +96,7 @@ final class SourceReader implements Closeable {
     private static KeyState state(NodeLink link, SourceKey key, Answer time, Answer left, Answer dump)
             throws IOException {
         for (Answer answer : List.of(time, left, dump)) {
-            if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
-                throw new MovedException("the key '" + KeyText.of(key.name())
-                        + "' has moved from " + link.node()
-                        + " to another server of the source: let its slots stay where they are during the import");
-            }
-            if (answer.isError()) {
-                throw new RefusedByNodeException(link.node(), "DUMP", answer);
-            }
+            requireAnswered(link, "DUMP", key, answer);
         }
         if (dump.isAbsent()) {
             return KeyState.absent();
@@ -113,6 +106,18 @@ final class SourceReader implements Closeable {
         // A key that ends within this millisecond must not live for ever.
         long expires = left.integer() < 0 ? 0 : now + Math.max(1, left.integer());
         return new KeyState(DumpPayload.portable(dump.bytes()), expires);
+    }
+
+    private static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer)
+            throws IOException {
+        if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
+            throw new MovedException("the key '" + KeyText.of(key.name())
+                    + "' has moved from " + link.node()
+                    + " to another server of the source: let its slots stay where they are during the import");
+        }
+        if (answer.isError()) {
+            throw new RefusedByNodeException(link.node(), command, answer);
+        }
     }
 
     /**
@@ -171,7 +176,10 @@ final class SourceReader implements Closeable {
             }
             List<SourceKey> absent = new ArrayList<>();
             for (SourceKey key : own) {
-                if (link(key.database()).read().integer() == 0) {
+                NodeLink link = link(key.database());
+                Answer count = link.read();
+                requireAnswered(link, "EXISTS", key, count);
+                if (count.integer() == 0) {
                     absent.add(key);
                 }
             }

@@ -94,10 +94,18 @@ public final class NodeLink implements Closeable {
         return in;
     }
 
-    /** Sends a command and waits for its answer. */
+    /**
+     * Sends a command and waits for its answer, which may be an error.
+     *
+     * @throws RefusedByNodeException if the node runs a long script or loads its data: callers would take that for "no such command"
+     */
     public Answer ask(String... words) throws IOException {
         out.write(new RespWriter().command(words).toArray());
-        return read();
+        Answer answer = read();
+        if (answer.code().equals("BUSY") || answer.code().equals("LOADING")) {
+            throw new RefusedByNodeException(node, words[0], answer);
+        }
+        return answer;
     }
 
     /**

@@ -1,0 +1,100 @@
+package io.slotkeeper.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** While a script runs for long, the source says {@code BUSY} to everything. That says nothing of its data. */
+class SourceReaderIT {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration BUSY = Duration.ofMillis(300);
+    private static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
+
+    private RedisServer server;
+    private RedisProbe source;
+    private Socket script;
+    private SourceReader reader;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException, InterruptedException {
+        RedisServerOptions options = RedisServerOptions.in(directory, FreePorts.reserve())
+                .withLine("cluster-enabled no")
+                .withLine("lua-time-limit 1");
+        server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
+        source = new RedisProbe(server.address());
+        source.command("SET", "kept", "v");
+        reader = new SourceReader(
+                new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false), OPEN);
+        reader.ask("PING");
+        script = new Socket(InetAddress.getLoopbackAddress(), server.port());
+        script.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThatThrownBy(source::dbSize).hasMessageStartingWith("BUSY"));
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        reader.close();
+        script.close();
+        source.close();
+        server.close();
+        FreePorts.release(server.port());
+    }
+
+    @Test
+    void aDeletedKeyDoesNotPassForPresent() throws Exception {
+        List<SourceKey> keys = List.of(key("kept"), key("deleted"));
+
+        assertThat(afterTheScript(() -> reader.absent(keys))).containsExactly(key("deleted"));
+    }
+
+    @Test
+    void aQuestionIsAskedAgain() throws Exception {
+        assertThat(afterTheScript(() -> reader.ask("DBSIZE")).integer()).isOne();
+    }
+
+    /** Else the import would take itself for up to date. */
+    @Test
+    void whoCannotWaitGetsNoAnswer() {
+        assertThat(reader.askOnce("INFO", "replication")).isEmpty();
+    }
+
+    private <T> T afterTheScript(Callable<T> question) throws Exception {
+        FutureTask<T> answer = new FutureTask<>(question);
+        new Thread(answer).start();
+        assertThatThrownBy(() -> answer.get(BUSY.toMillis(), TimeUnit.MILLISECONDS))
+                .isInstanceOf(TimeoutException.class);
+        source.command("SCRIPT", "KILL");
+        return answer.get(SOON.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static SourceKey key(String name) {
+        return new SourceKey(0, name.getBytes(StandardCharsets.US_ASCII));
+    }
+}
