@@ -75,13 +75,14 @@ public record ReplicaRanking(
 
     /**
      * It was to copy the primary anew, has deleted all it had, and has got nothing yet: perhaps because it cannot read what a newer
-     * version sends. It stands at the very beginning then, further behind than any backlog is short.
+     * version sends. It stands at the very beginning then, further behind than any backlog is short. A leader that has never heard the
+     * primary goes by the offset alone: servers tell 1 for "none", and no command is that short.
      */
     private boolean isEmptied(NodeSight replica, NodeView state) {
         long lag = view.lagBytes(replica);
         return state.keys() == 0
                 && (lag < 0 || (state.offset() <= 1 && lag > SHORTEST_BACKLOG_BYTES))
-                && view.primary().view().filter(primary -> primary.keys() > 0).isPresent();
+                && view.primary().view().map(primary -> primary.keys() > 0).orElse(state.offset() == 1);
     }
 
     /** A primary without clients writes nothing but signs of life. */

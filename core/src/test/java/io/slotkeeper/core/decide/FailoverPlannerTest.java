@@ -22,6 +22,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,6 +59,20 @@ class FailoverPlannerTest {
         assertThat(ranking(shard(up(1), full, at(3, 980)), Map.of()).eligible())
                 .hasSize(2)
                 .endsWith(full);
+    }
+
+    /** As with {@code repl-diskless-load flushdb}, when the primary's host is lost during a full copy. Its disk may hold everything. */
+    @Test
+    void aLeaderThatNeverHeardThePrimaryPromotesNoEmptiedReplica() {
+        NodeSight unheard =
+                new NodeSight(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
+        NodeSight emptied = sight(2, ProcessState.UP, with(view(2), "history", 0, 1));
+        NodeSight neverWrittenTo = sight(2, ProcessState.UP, with(view(2), "history", 0, 0));
+
+        assertThat(ranking(shard(unheard, emptied), Map.of()).exclusion(emptied))
+                .contains(Exclusion.NOT_SYNCED);
+        assertThat(ranking(shard(unheard, neverWrittenTo), Map.of()).exclusion(neverWrittenTo))
+                .isEmpty();
     }
 
     @Test
