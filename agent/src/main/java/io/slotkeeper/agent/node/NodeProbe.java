@@ -67,6 +67,8 @@ public final class NodeProbe {
     private boolean fenced;
     private boolean syncHeld;
     private boolean asRequired;
+    /** Valkey names the nodes as clients reach them, which says nothing of where a replica has to look for its primary. */
+    private boolean listsOtherAddresses;
     /** It begins full copies whatever the delay is. */
     private boolean feedsAtOnce;
 
@@ -218,12 +220,14 @@ public final class NodeProbe {
         if (replies.size() >= Depth.FULL.requests) {
             ClusterNodesReply all = ClusterNodesReply.parse(replies.get(4).text());
             nodes = Optional.of(all);
-            followed = copiedAddress.followed(all, replication, server.isValkey());
             digest = all.digest();
             knownNodes = all.knownNodes();
             looseEnds = all.looseEnds();
             nodesReadAt = clusterMark();
             readConfig(settingsAmong(replies));
+            followed = listsOtherAddresses
+                    ? all.myself().primary()
+                    : copiedAddress.followed(all, replication, server.isValkey());
         }
         if (replies.size() >= Depth.CONNECT.requests) {
             mayNeedHold = mayOverwriteReplicas();
@@ -262,6 +266,9 @@ public final class NodeProbe {
         told.put(NodeSettings.MIN_REPLICAS, Integer.toString(settings.requiredReplicas()));
         settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
         config = NodeConfig.of(told);
+        listsOtherAddresses = !told.getOrDefault("cluster-announce-client-ipv4", "")
+                        .isEmpty()
+                || !told.getOrDefault("cluster-announce-client-ipv6", "").isEmpty();
         asRequired = NodeConfig.areAsRequired(told);
         if (asRequired) {
             settings.inCharge(true);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What only Valkey does with the marks of slots: it takes such slots by itself, and its replicas have marks too. */
+/** What only Valkey does, above all with the marks of slots: it takes such slots by itself, and its replicas have marks too. */
 class ValkeyIT {
     private static final int SLOT_OF_TARGET = 16_000;
     private static final String TAG = "{" + HashTags.forSlot(7) + "}";
@@ -113,6 +113,35 @@ class ValkeyIT {
             cluster.server(former).start();
             liftThrottle(cluster, id);
             assertAllKeysArrive(cluster, id);
+        }
+    }
+
+    /** As behind NAT. Nothing listens at that address, which agents are told too. */
+    @Test
+    void nodesThatTellClientsOtherAddressesMoveSlotsAndFailOver() {
+        String outside = "127.0.0.9";
+        SystemOptions options =
+                SystemOptions.of("valkey-nat", 2, 1).withBinary(valkeyOrSkip()).inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options);
+                RedisProbe source = cluster.probe(cluster.primary("s1"));
+                RedisProbe heir = cluster.probe(cluster.replicas("s2").get(0))) {
+            for (String agent : cluster.agents().names()) {
+                try (RedisProbe probe = cluster.probe(agent)) {
+                    probe.command("CONFIG", "SET", "cluster-announce-client-ipv4", outside);
+                }
+            }
+            Await.asserted(SystemCluster.SOON, () -> assertThat(
+                            heir.command("CLUSTER", "NODES").toString().lines())
+                    .allMatch(line -> line.contains(outside)));
+            fill(source);
+            long id = moveSlowly(cluster);
+            liftThrottle(cluster, id);
+            assertAllKeysArrive(cluster, id);
+
+            cluster.server(cluster.primary("s2")).kill9();
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(heir.command("GET", TAG + 1))
+                    .isEqualTo("1"));
         }
     }
 
