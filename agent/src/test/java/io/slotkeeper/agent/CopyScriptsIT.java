@@ -39,7 +39,7 @@ class CopyScriptsIT {
     }
 
     @Test
-    void nothingIsCopiedWhileTheTargetRefusesALibrary() {
+    void nothingIsCopiedWhileALibraryCannotComeAlong() {
         assumeTrue(RedisBinary.find().major() >= 7, "functions came with Redis 7");
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
             ask(harness, 0, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION);
@@ -51,6 +51,11 @@ class CopyScriptsIT {
                     .contains("Function answer already exists");
 
             ask(harness, 1, "FUNCTION", "DELETE", "former");
+            ask(harness, 0, "ACL", "SETUSER", "default", "-function");
+            assertThat(harness.order(0, COPY.order(harness, CopyStep.BEGIN)).text())
+                    .startsWith("SOURCE_REFUSES: ");
+
+            ask(harness, 0, "ACL", "SETUSER", "default", "+function");
             COPY.catchUp(harness);
             assertThat(ask(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
         }

@@ -1,9 +1,7 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -13,7 +11,6 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,31 +60,6 @@ class ReplicaCopiesIT {
             assertThat(source.dbSize()).isOne();
             assertThat(source.info("sync_full")).isEqualTo(fullCopies);
             harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
-        }
-    }
-
-    /** The script could end between two steps, and the refusals before would pass for slots without keys. */
-    @ParameterizedTest
-    @MethodSource("binaries")
-    void aNodeThatRunsALongScriptIsNotAskedFurther(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(binary);
-                RedisProbe node = new RedisProbe(harness.redis.server(0).address());
-                RedisProbe scripting = new RedisProbe(harness.redis.server(0).address())) {
-            SlotOrder purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250);
-            node.command("CONFIG", "SET", "lua-time-limit", "1");
-            CompletableFuture<?> script =
-                    CompletableFuture.runAsync(() -> scripting.command("EVAL", "while true do end", "0"));
-            Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(node::dbSize)
-                    .hasMessageStartingWith("BUSY"));
-
-            CommandReply refused = harness.order(0, purge);
-            CommandReply report = harness.order(0, new Order.Report());
-
-            node.command("SCRIPT", "KILL");
-            assertThat(script).failsWithin(PATIENCE);
-            assertThat(refused.text()).startsWith("the node does not serve: BUSY");
-            assertThat(report.figures()).containsKey(Order.Report.OUTDATED);
-            assertThat(harness.done(0, new Order.Report()).figures()).isEmpty();
         }
     }
 

@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -79,18 +80,20 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
     /** The present values of settings that the server knows and that are not as wanted. */
     private Future<Map<String, String>> different(Map<String, String> wanted) {
         List<String> names = List.copyOf(wanted.keySet());
-        return node.run(names.stream().map(NodeRequests::configGet).toList()).map(replies -> {
-            Map<String, String> different = new TreeMap<>();
-            for (int i = 0; i < names.size(); i++) {
-                NodeReply present = replies.get(i);
-                String name = names.get(i);
-                // An empty answer: this version does not know the setting.
-                if (present.size() == 2 && !present.element(1).text().equals(wanted.get(name))) {
-                    different.put(name, present.element(1).text());
-                }
-            }
-            return different;
-        });
+        return new ServingNode(node)
+                .run(names.stream().map(NodeRequests::configGet).toList())
+                .map(replies -> {
+                    Map<String, String> different = new TreeMap<>();
+                    for (int i = 0; i < names.size(); i++) {
+                        NodeReply present = replies.get(i);
+                        String name = names.get(i);
+                        // An empty answer: this version does not know the setting.
+                        if (present.size() == 2 && !present.element(1).text().equals(wanted.get(name))) {
+                            different.put(name, present.element(1).text());
+                        }
+                    }
+                    return different;
+                });
     }
 
     private Future<Outcome> set(Map<String, String> values) {
@@ -100,7 +103,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         List<String> names = List.copyOf(values.keySet());
         List<Request> requests = new ArrayList<>();
         names.forEach(name -> requests.add(NodeRequests.configSet(name, values.get(name))));
-        return node.run(requests).map(replies -> outcome(names, replies));
+        return new ServingNode(node).run(requests).map(replies -> outcome(names, replies));
     }
 
     private static Outcome outcome(List<String> names, List<NodeReply> replies) {

@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -82,7 +83,7 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     }
 
     private Future<InfoReply> replication() {
-        return node.run(NodeRequests.INFO_REPLICATION).map(reply -> InfoReply.parse(reply.text()));
+        return new ServingNode(node).run(NodeRequests.INFO_REPLICATION).map(reply -> InfoReply.parse(reply.text()));
     }
 
     private Future<Outcome> replicate(NodeId primary) {

@@ -50,7 +50,10 @@ final class ShortRejoin {
         all.add(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, SHORT_MILLIS));
         all.addAll(requests);
         return node.run(all).onFailure(lost -> shortened = false).map(replies -> {
-            restoreOnceWritable(replies.get(0).element(1).text());
+            shortened = !replies.get(0).isError();
+            if (shortened) {
+                restoreOnceWritable(replies.get(0).element(1).text());
+            }
             return replies.subList(2, replies.size());
         });
     }

@@ -101,8 +101,8 @@ final class WritePause {
         }
         long pauseLeft = endsAt - System.nanoTime();
         long wait = permit.remainingNanos(pauseLeft > 0 ? pauseLeft : LONGEST_WAIT_NANOS);
-        return polling.until(info -> !info.isPrimary(), wait)
-                .compose(info -> info.isPrimary()
+        return polling.until(InfoReply::isReplica, wait)
+                .compose(info -> !info.isReplica()
                         ? Future.succeededFuture(
                                 Outcome.failed(
                                         "the node is a primary still, so its writes stay paused"

@@ -69,14 +69,22 @@ final class Dialogue {
         return socket.write(bufferOf(commands)).compose(sent -> promise.future());
     }
 
-    /** Sends commands and waits for all that they answer, of whatever length. */
+    /** Whether answers hold a refusal that says nothing of its command, and ends from one moment to the next. */
+    static boolean isBusy(String answers) {
+        String lines = "\n" + answers;
+        return lines.contains("\n-BUSY ") || lines.contains("\n-LOADING ");
+    }
+
+    /** Sends commands and waits for all that they answer, of whatever length. Fails if the node {@linkplain #isBusy is busy}. */
     static Future<String> read(NetSocket socket, RespWriter commands) {
         Promise<String> promise = Promise.promise();
         Buffer answers = Buffer.buffer();
         socket.handler(chunk -> {
             answers.appendBuffer(chunk);
             String text = answers.toString(StandardCharsets.ISO_8859_1);
-            if (text.endsWith(PONG)) {
+            if (isBusy(text)) {
+                promise.tryFail("the node runs a long script, or reads its data");
+            } else if (text.endsWith(PONG)) {
                 promise.tryComplete(text.substring(0, text.length() - PONG.length()));
             }
         });

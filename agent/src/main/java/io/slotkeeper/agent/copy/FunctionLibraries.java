@@ -2,6 +2,7 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -37,6 +38,9 @@ public final class FunctionLibraries {
     /** Brings them over a connection that is logged in: one library after the other, since the target refuses those that it has. Fails with any other refusal. */
     static Future<Void> bring(NodeCommands node, NetSocket target) {
         return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
+            if (libraries.isError("NOPERM")) {
+                return requireNone(node, libraries);
+            }
             RespWriter out = new RespWriter();
             for (int i = 0; i < libraries.size(); i++) {
                 NodeReply library = libraries.element(i);
@@ -48,6 +52,13 @@ public final class FunctionLibraries {
                     ? Future.succeededFuture()
                     : Dialogue.read(target, out).compose(FunctionLibraries::requireLoaded);
         });
+    }
+
+    private static Future<Void> requireNone(NodeCommands node, NodeReply refusal) {
+        return node.run(NodeRequests.of("INFO", "memory"))
+                .compose(info -> InfoReply.parse(info.text()).number("number_of_libraries", 0) == 0
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(SourceProblem.of("list its functions", refusal.error())));
     }
 
     private static Future<Void> requireLoaded(String answers) {

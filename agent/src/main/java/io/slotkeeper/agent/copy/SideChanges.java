@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 
 /**
  * Names keys that a module changes besides those of the command that its node replicates: RedisTimeSeries compacts into other series, and
@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  */
 final class SideChanges {
     private static final String NAME = "slotkeeper-side-changes";
+    private static final Pattern MODULE = Pattern.compile("module:name=([^,]+),");
     /** They come with Redis 8 and with Valkey 9.1, and replicate what they do. */
     private static final Set<String> HARMLESS = Set.of("vectorset", "lua");
 
@@ -38,20 +39,15 @@ final class SideChanges {
         this.changed = changed;
     }
 
-    /** Whether a node has modules that may do so, or replicates scripts. */
+    /** Whether a node has modules that may do so, or replicates scripts. Not by {@code MODULE LIST}, which is often forbidden. */
     static Future<Boolean> arePossible(NodeCommands node) {
-        return node.run(List.of(NodeRequests.of("MODULE", "LIST"), NodeRequests.configGet("lua-replicate-commands")))
+        return node.run(List.of(NodeRequests.of("INFO", "modules"), NodeRequests.configGet("lua-replicate-commands")))
                 .map(replies -> mayChangeOthers(replies.get(0))
                         || replies.get(1).fields().containsValue("no"));
     }
 
     private static boolean mayChangeOthers(NodeReply modules) {
-        return IntStream.range(0, modules.size()).anyMatch(i -> !HARMLESS.contains(name(modules.element(i))));
-    }
-
-    /** A module is a list of names and values. */
-    private static String name(NodeReply module) {
-        return module.size() > 1 ? module.element(1).text() : "";
+        return MODULE.matcher(modules.text()).results().anyMatch(module -> !HARMLESS.contains(module.group(1)));
     }
 
     /**

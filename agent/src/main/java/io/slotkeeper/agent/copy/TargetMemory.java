@@ -116,7 +116,9 @@ final class TargetMemory {
     private void read(Buffer chunk) {
         answer.append(chunk.toString(StandardCharsets.ISO_8859_1));
         int start = answer.indexOf("\r\n") + 2;
-        if (answer.charAt(0) == '-') {
+        if (Dialogue.isBusy(answer.toString())) {
+            failed.accept("the target runs a long script, or reads its data");
+        } else if (answer.charAt(0) == '-') {
             // Who may not ask is not told; the target's own refusals remain.
             take(Optional.empty());
         } else if (start > 1 && answer.length() >= start + Integer.parseInt(answer.substring(1, start - 2)) + 2) {

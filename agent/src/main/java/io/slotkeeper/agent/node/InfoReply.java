@@ -79,6 +79,11 @@ public final class InfoReply {
         return text("role").equals("master");
     }
 
+    /** INFO replication: the node is a replica. One that has refused the question is neither. */
+    public boolean isReplica() {
+        return text("role").equals("slave");
+    }
+
     /** INFO replication: what a primary has written, what a replica has received; in bytes. */
     public long offset() {
         return isPrimary() ? ownOffset() : number("slave_repl_offset", 0);

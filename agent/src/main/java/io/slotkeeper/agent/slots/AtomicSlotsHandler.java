@@ -130,7 +130,7 @@ public final class AtomicSlotsHandler {
             if (moves.stream().anyMatch(move -> !move.isOver())) {
                 return ended(order, keys, until);
             }
-            return FunctionLibraries.bring(vertx, options, node, order.target())
+            return FunctionLibraries.bring(vertx, options, new ServingNode(node), order.target())
                     .compose(brought -> permit.demanded())
                     .compose(permitted -> settled == before
                             ? node.run(begin(order.slots(), order.target().id()))
@@ -187,7 +187,7 @@ public final class AtomicSlotsHandler {
 
     /** Those that have to do with some of the slots. */
     private Future<List<Move>> moves(SlotSet slots) {
-        return node.run(MOVES).map(reply -> {
+        return new ServingNode(node).run(MOVES).map(reply -> {
             List<Move> moves = new ArrayList<>();
             for (int i = 0; i < reply.size(); i++) {
                 Move move = Move.of(reply.element(i).fields());
@@ -258,7 +258,7 @@ public final class AtomicSlotsHandler {
 
     /** All of them: it cannot be seen which connection belongs to which slots. Other moves are begun again. */
     private Future<Void> closeLinks() {
-        return node.run(NodeRequests.of("CLIENT", "LIST")).compose(clients -> {
+        return new ServingNode(node).run(NodeRequests.of("CLIENT", "LIST")).compose(clients -> {
             List<Request> kills = new ArrayList<>();
             Matcher link = LINK.matcher(clients.text());
             while (link.find()) {

@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -173,7 +174,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     private Future<Outcome> giveUp(SlotMark mark, Permit permit) {
         int[] slots = mark.slots().stream().toArray();
         List<Request> counts = SlotCommands.count(mark.slots());
-        return node.run(counts).compose(replies -> {
+        return new ServingNode(node).run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
                     return Future.succeededFuture(Outcome.failed(KeysLeft.say(slots[i])));

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
@@ -117,8 +118,18 @@ final class SlotImport {
 
     private void answered() {
         if (--orders == 0) {
-            unasked = vertx.setTimer(UNASKED_MILLIS, over -> cancel(node, Task::isImport));
+            cancelUnlessAsked();
         }
+    }
+
+    private void cancelUnlessAsked() {
+        vertx.cancelTimer(unasked);
+        unasked = vertx.setTimer(
+                UNASKED_MILLIS, over -> cancel(node, Task::isImport).onFailure(busy -> {
+                    if (orders == 0) {
+                        cancelUnlessAsked();
+                    }
+                }));
     }
 
     private Future<Outcome> goOn(Turn turn) {
@@ -237,7 +248,7 @@ final class SlotImport {
     }
 
     private static Future<List<Task>> tasks(NodeCommands server) {
-        return server.run(TASKS).map(reply -> IntStream.range(0, reply.size())
+        return new ServingNode(server).run(TASKS).map(reply -> IntStream.range(0, reply.size())
                 .mapToObj(i -> Task.of(reply.element(i).fields()))
                 .toList());
     }

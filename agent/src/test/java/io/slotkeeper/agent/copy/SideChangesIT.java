@@ -2,6 +2,8 @@ package io.slotkeeper.agent.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisBinary;
@@ -17,6 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a server tells of changed keys. */
 class SideChangesIT {
@@ -48,6 +52,17 @@ class SideChangesIT {
         } finally {
             get(vertx.close());
         }
+    }
+
+    /** No server here has such a module. */
+    @ParameterizedTest
+    @CsvSource({"timeseries, true", "vectorset, false"})
+    void modulesAreKnownByInfo(String module, boolean possible) {
+        String info = "# Modules\r\nmodule:name=lua,ver=1,api=1\r\nmodule:name=" + module + ",ver=1,api=1\r\n";
+        NodeCommands node = requests -> Future.succeededFuture(
+                List.of(NodeReply.of(info.getBytes(StandardCharsets.US_ASCII)), NodeReply.error("NOPERM")));
+
+        assertThat(get(SideChanges.arePossible(node))).isEqualTo(possible);
     }
 
     private static <T> T get(Future<T> future) {

@@ -49,7 +49,7 @@ final class Crew implements Closeable {
         try {
             return new StreamFollower(options, node, target, keys, rest);
         } catch (RefusedByNodeException e) {
-            if (!e.isByCommand("PSYNC") && !e.isByCommand("REPLCONF")) {
+            if (e.isBusy() || !(e.isByCommand("PSYNC") || e.isByCommand("REPLCONF"))) {
                 throw e;
             }
             options.listener()

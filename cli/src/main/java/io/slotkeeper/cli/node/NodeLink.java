@@ -102,7 +102,7 @@ public final class NodeLink implements Closeable {
     public Answer ask(String... words) throws IOException {
         out.write(new RespWriter().command(words).toArray());
         Answer answer = read();
-        if (answer.code().equals("BUSY") || answer.code().equals("LOADING")) {
+        if (RefusedByNodeException.BUSY.contains(answer.code())) {
             throw new RefusedByNodeException(node, words[0], answer);
         }
         return answer;

@@ -3,9 +3,12 @@ package io.slotkeeper.cli.node;
 import io.slotkeeper.core.resp.Answer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /** A node answered a command with an error. */
 public final class RefusedByNodeException extends IOException {
+    static final Set<String> BUSY = Set.of("BUSY", "LOADING");
+
     private static final long serialVersionUID = 1L;
 
     private final String code;
@@ -26,6 +29,11 @@ public final class RefusedByNodeException extends IOException {
     /** Whether it was this command that the node refused. */
     public boolean isByCommand(String name) {
         return command.equals(name);
+    }
+
+    /** Whether the node runs a long script or loads its data, and so refuses nearly everything. */
+    public boolean isBusy() {
+        return BUSY.contains(code);
     }
 
     /** Whether the node has reached its {@code maxmemory}. */

@@ -2,20 +2,18 @@ package io.slotkeeper.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.cli.process.RedisAccess;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.testkit.LongScript;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,28 +36,24 @@ class SourceReaderIT {
 
     private RedisServer server;
     private RedisProbe source;
-    private Socket script;
+    private LongScript script;
     private SourceReader reader;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException, InterruptedException {
-        RedisServerOptions options = RedisServerOptions.in(directory, FreePorts.reserve())
-                .withLine("cluster-enabled no")
-                .withLine("lua-time-limit 1");
+        RedisServerOptions options =
+                RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
         server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
         source = new RedisProbe(server.address());
         source.command("SET", "kept", "v");
         reader = new SourceReader(
                 new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false), OPEN);
         reader.ask("PING");
-        script = new Socket(InetAddress.getLoopbackAddress(), server.port());
-        script.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThatThrownBy(source::dbSize).hasMessageStartingWith("BUSY"));
+        script = new LongScript(server.address());
     }
 
     @AfterEach
-    void end() throws IOException {
+    void end() {
         reader.close();
         script.close();
         source.close();
@@ -90,7 +84,7 @@ class SourceReaderIT {
         new Thread(answer).start();
         assertThatThrownBy(() -> answer.get(BUSY.toMillis(), TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
-        source.command("SCRIPT", "KILL");
+        script.close();
         return answer.get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
 

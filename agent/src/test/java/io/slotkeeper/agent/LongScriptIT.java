@@ -1,0 +1,64 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.LongScript;
+import io.slotkeeper.testkit.RedisBinary;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A script can end between two steps of an order. The refusals before must not pass for "no keys", "nothing differs" or "no primary". */
+class LongScriptIT {
+    private static final SlotSet SLOTS = SlotSet.parse("100-109");
+
+    static Stream<RedisBinary> binaries() {
+        return ReplicaCopiesIT.binaries();
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aNodeThatRunsOneIsNotAskedFurther(RedisBinary binary) {
+        try (AgentHarness harness = LooseEndsIT.formed(binary)) {
+            List<Order> orders = List.of(
+                    new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250),
+                    new Order.Configure(Map.of("maxmemory-samples", "7")),
+                    new Order.Release(NodeConfig.DEFAULTS));
+            LongScript script = new LongScript(harness.redis.server(0).address());
+            try (script) {
+                assertThat(harness.order(0, new Order.ResumeWrites(true)).text())
+                        .contains("a primary still");
+                assertThat(orders)
+                        .allSatisfy(order ->
+                                assertThat(harness.order(0, order).text()).startsWith("the node does not serve: BUSY"));
+                assertThat(harness.order(0, new Order.Report()).figures()).containsKey(Order.Report.OUTDATED);
+            }
+            assertThat(harness.done(0, new Order.Report()).figures()).isEmpty();
+        }
+    }
+
+    /** Else the target would pass for one without a limit of memory. */
+    @Test
+    void oneAtTheTargetEndsACopy() {
+        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
+            CopyOrders copy = CopyOrders.of(SLOTS);
+            copy.prepare(harness);
+            copy.catchUp(harness);
+            LongScript script = new LongScript(harness.redis.server(1).address());
+            try (script) {
+                Awaitility.await().untilAsserted(() -> assertThat(harness.order(0, copy.order(harness, CopyStep.GO_ON))
+                                .text())
+                        .contains("the target runs a long script"));
+            }
+        }
+    }
+}
