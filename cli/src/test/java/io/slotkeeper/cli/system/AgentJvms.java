@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The nodes of a {@link SystemCluster} and their agents, one JVM for every agent or for all. The node with index i has agent {@code a(i+1)}.
@@ -51,8 +54,7 @@ final class AgentJvms implements AutoCloseable {
                 start(enlist(i), redis.server(i));
             }
         } else {
-            List<String> heap = List.of("-Xmx" + (32 + 16 * options.nodes()) + "m");
-            startIn(words -> JavaProcess.together(logs.resolve("agents.log"), heap, words));
+            startIn(words -> JavaProcess.together(logs.resolve("agents.log"), heapOf(options.nodes()), words));
         }
     }
 
@@ -89,18 +91,35 @@ final class AgentJvms implements AutoCloseable {
         return started;
     }
 
-    /** Starts one more node with its agent; it is in no shard. Not among {@link #servers}. */
-    RedisServer addNode(String name) {
+    /** Starts more agents, in one JVM; each has words of its own. */
+    void startExtras(String logName, Map<String, List<String>> wordsByName) {
+        List<String> all = new ArrayList<>();
+        int index = jvms.size();
+        for (String name : new TreeSet<>(wordsByName.keySet())) {
+            all.addAll(words(name, index++, wordsByName.get(name)));
+        }
+        JavaProcess together = JavaProcess.together(logs.resolve(logName + ".log"), heapOf(wordsByName.size()), all);
+        wordsByName.keySet().forEach(name -> jvms.put(name, together));
+    }
+
+    private static List<String> heapOf(int agents) {
+        return List.of("-Xmx" + (32 + 16 * agents) + "m");
+    }
+
+    /** Starts more nodes, whose agents share a JVM; they are in no shard. Not among {@link #servers}. */
+    void addNodes(String... names) {
+        startExtras(
+                "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeWords(startNode(name)))));
+    }
+
+    private RedisServer startNode(String name) {
         int port = FreePorts.reserve();
         RedisServer server = new RedisServer(
                 options.binary(),
                 options.redisOptions()
                         .apply(RedisServerOptions.in(redis.directory().resolve("redis-" + port), port)));
         added.put(name, server);
-        server.start();
-        server.awaitAnswering(SystemCluster.SOON);
-        start(name, server);
-        return server;
+        return server.start().awaitAnswering(SystemCluster.SOON);
     }
 
     void startMissing() {

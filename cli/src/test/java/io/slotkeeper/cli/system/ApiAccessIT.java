@@ -67,7 +67,7 @@ class ApiAccessIT {
     }
 
     private CommandResult bare(String... words) {
-        return CommandResult.run(dir.resolve("cli.log"), "https://127.0.0.1:" + port, words);
+        return CommandResult.here("https://127.0.0.1:" + port, words);
     }
 
     @Test
@@ -92,12 +92,12 @@ class ApiAccessIT {
 
     @Test
     void whoDoesNotKnowTheCertificateIsToldHow() throws IOException {
-        CommandResult untrusted = bare("status");
+        CommandResult untrusted = CommandResult.run(dir.resolve("cli.log"), "https://127.0.0.1:" + port, "status");
         assertThat(untrusted.code()).as(untrusted.toString()).isEqualTo(UNREACHABLE);
         assertThat(untrusted.err()).contains("--api-ca-file");
         CommandResult wrong = bare("status", "--api-ca-file=" + Files.writeString(dir.resolve("no.pem"), "no"));
         assertThat(wrong.code()).as(wrong.toString()).isEqualTo(USAGE);
-        CommandResult plain = CommandResult.run(dir.resolve("cli.log"), "http://127.0.0.1:" + port, "status");
+        CommandResult plain = CommandResult.here("http://127.0.0.1:" + port, "status");
         assertThat(plain.code()).as(plain.toString()).isEqualTo(UNREACHABLE);
         assertThat(plain.err()).contains("https://");
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,11 +74,20 @@ class BadInputIT implements PrintLogs.Source {
             probe.command("CLUSTER", "DELSLOTS", "12182");
         }
         int locked = redis(options -> options.withPassword("not-for-you"));
-        agent("garbage", garbage);
-        agent("closing", closing);
-        agent("alone", alone);
-        agent("full", full);
-        agent("locked", locked);
+        cluster.agents()
+                .startExtras(
+                        "unusable",
+                        Map.of(
+                                "garbage",
+                                beside(garbage),
+                                "closing",
+                                beside(closing),
+                                "alone",
+                                beside(alone),
+                                "full",
+                                beside(full),
+                                "locked",
+                                beside(locked)));
 
         assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
         assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
@@ -111,9 +121,8 @@ class BadInputIT implements PrintLogs.Source {
     @Order(3)
     void twoAgentsOfOneNameAndTwoOnOneNode() {
         int port = redis.get(redis.size() - 1).port();
-        JavaProcess namesake =
-                cluster.agents().startExtra("good1", "namesake", List.of("--redis=127.0.0.1:" + freshRedis()));
-        JavaProcess second = cluster.agents().startExtra("second", "second", List.of("--redis=127.0.0.1:" + port));
+        JavaProcess namesake = cluster.agents().startExtra("good1", "namesake", beside(freshRedis()));
+        JavaProcess second = cluster.agents().startExtra("second", "second", beside(port));
         assertThat(namesake.awaitExit(START)).as(namesake.output()).isEqualTo(FAILED);
         assertThat(namesake.output())
                 .contains("AGENT_NAME_TAKEN")
@@ -160,7 +169,11 @@ class BadInputIT implements PrintLogs.Source {
     }
 
     private void agent(String name, int port) {
-        cluster.agents().startExtra(name, name, List.of("--redis=127.0.0.1:" + port));
+        cluster.agents().startExtra(name, name, beside(port));
+    }
+
+    private static List<String> beside(int port) {
+        return List.of("--redis=127.0.0.1:" + port);
     }
 
     private void assertProblem(String agent, int port, String problem, String remedy) {

@@ -24,7 +24,8 @@ class ClockStepIT {
         Optional<WallClock> found = WallClock.in(directory);
         assumeThat(found).as("libfaketime; install the package faketime").isPresent();
         WallClock clock = found.orElseThrow();
-        SystemOptions options = SystemOptions.of("clock", 1, 1).withBinary(clock.redis());
+        SystemOptions options =
+                SystemOptions.of("clock", 1, 1).withBinary(clock.redis()).inOneJvm();
         try (SystemCluster cluster = SystemCluster.start(options)) {
             ClusterChecks.assertUndisturbed(cluster, () -> {
                 for (Duration ahead : new Duration[] {STEP, STEP.negated(), Duration.ZERO}) {

@@ -1,18 +1,28 @@
 package io.slotkeeper.cli.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.cli.CommandRun;
 import io.slotkeeper.cli.SlotkeeperJvm;
 import io.slotkeeper.testkit.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What a client command printed and returned. */
 record CommandResult(int code, String out, String err) {
     private static final long TIMEOUT_SECONDS = 60;
+
+    /** In this JVM. */
+    static CommandResult here(String coordinator, String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.add("--coordinator=" + coordinator);
+        CommandRun run = CommandRun.of(all.toArray(String[]::new));
+        return new CommandResult(run.code(), run.out(), run.err());
+    }
 
     /** In a JVM of its own. */
     static CommandResult run(Path log, String coordinator, String... words) {

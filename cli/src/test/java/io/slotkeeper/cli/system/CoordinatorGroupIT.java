@@ -26,13 +26,17 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Three coordinators: any of them may die or be restarted, alone or together with a primary, again and again, or all at once.
  * {@code -Dslotkeeper.kills=30 -Dslotkeeper.outage=PT1M} makes it five minutes with a kill every ten seconds, and a minute without any
  * coordinator.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CoordinatorGroupIT {
     private static final int KILLS = Integer.getInteger("slotkeeper.kills", 2);
     private static final Duration BETWEEN_KILLS = Duration.ofSeconds(10);
@@ -233,7 +237,9 @@ class CoordinatorGroupIT {
                 .count();
     }
 
+    /** Last, so that the two which it ends need not start again. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void aLostDiskIsReplacedByCommandOnly() throws IOException {
         String lost = cluster.followers().get(0);
         cluster.coordinator(lost).kill9();

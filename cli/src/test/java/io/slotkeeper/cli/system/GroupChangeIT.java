@@ -27,31 +27,27 @@ class GroupChangeIT implements PrintLogs.Source {
     }
 
     @Test
-    void oneBecomesThreeAndOneAgain() {
+    void oneBecomesThreeThenFiveAndOneAgain() {
         underLoad(SystemOptions.of("group-of-one", 1, 1), () -> {
             refused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
             refused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
             add("c2", "c3");
             failOver();
             loseTheLeader();
-            remove(cluster.leader());
-            remove(cluster.followers().get(0));
-            failOver();
-            assertThat(cluster.cli("coordinator", "list").out())
-                    .contains(cluster.leader(), "leads")
-                    .doesNotContain("votes");
-        });
-    }
 
-    @Test
-    void threeBecomeFiveAndThreeAgain() {
-        underLoad(SystemOptions.of("group-of-three", 1, 1).withCoordinators(3), () -> {
             add("c4", "c5");
             failOver();
             move("c2");
             remove("c4");
             remove("c5");
             failOver();
+
+            remove(cluster.leader());
+            remove(cluster.followers().get(0));
+            failOver();
+            assertThat(cluster.cli("coordinator", "list").out())
+                    .contains(cluster.leader(), "leads")
+                    .doesNotContain("votes");
         });
     }
 

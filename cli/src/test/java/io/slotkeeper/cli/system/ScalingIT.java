@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,9 +21,9 @@ class ScalingIT {
     void shardsAndReplicasComeAndGoUnderLoad() {
         try (SystemCluster cluster =
                         SystemCluster.start(SystemOptions.of("scaling", 2, 1).inOneJvm());
-                CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE).start(1, SLOTS, 300, 3)) {
-            cluster.agents().addNode("a5");
-            cluster.agents().addNode("a6");
+                CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofNanos(500_000))
+                        .start(1, SLOTS, 300, 3)) {
+            cluster.agents().addNodes("a5", "a6");
             awaitSpare(cluster, "a5");
             awaitSpare(cluster, "a6");
             cluster.agents().takePrecedence();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.cli.CommandRun;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.client.FollowedSlots;
 import io.slotkeeper.testkit.Certificates;
@@ -22,7 +21,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -154,10 +152,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
 
     /** A {@code slotkeeper} client command in this JVM, with {@code --coordinator}. */
     CommandResult cli(String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
-        all.add("--coordinator=" + rest().base());
-        CommandRun run = CommandRun.of(all.toArray(String[]::new));
-        return new CommandResult(run.code(), run.out(), run.err());
+        return CommandResult.here(rest().base(), words);
     }
 
     // --- Addresses ------------------------------------------------------------------------------------------------
