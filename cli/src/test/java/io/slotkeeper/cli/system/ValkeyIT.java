@@ -12,6 +12,7 @@ import io.slotkeeper.testkit.check.SlotData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -138,7 +139,13 @@ class ValkeyIT {
             liftThrottle(cluster, id);
             assertAllKeysArrive(cluster, id);
 
+            // As after the loss of a host, the heir's agent reads the list of nodes anew before anything is decided.
+            assertThat(cluster.cli("pause").code()).isZero();
             cluster.server(cluster.primary("s2")).kill9();
+            Await.until(SystemCluster.SOON, () -> "a broken link", () -> heir.info("master_link_status")
+                    .equals("down"));
+            Await.pass(System.nanoTime(), Duration.ofSeconds(2));
+            assertThat(cluster.cli("resume").code()).isZero();
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(heir.command("GET", TAG + 1))
                     .isEqualTo("1"));
