@@ -220,7 +220,7 @@ public final class Evidence {
 
     /** Replicas that nobody has heard of yet, as after the start of a leader, do not count as down. */
     static boolean withoutReplica(ShardView view) {
-        return !view.anyReplica(r -> r.isUp() || (!r.agentAlive() && !r.agentLost()));
+        return !view.anyReplica(r -> r.isUp() || r.isUnheard());
     }
 
     /** Replicas are up beside their primary, and none of them could be promoted yet. */

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param node as in the slot map
  * @param report newest report of its agent about this very node, or about another one at its address; absent when there is none
  * @param agentAlive reports arrive
- * @param agentLost reports have stopped, or never came although they were waited for
+ * @param agentLost reports have stopped, are about another node by now, or never came although they were waited for
  * @param reachable whether the node answered the leader's own probe; absent while that is not known
  * @param seesPrimary replica: whether its agent reached the shard's primary when it was asked; absent while not known
  * @param cutOffMillis replica: how long it has received nothing although its primary was up, as far as the leader has seen it; 0 when it does
@@ -112,6 +112,11 @@ public record NodeSight(
     /** Its agent says that it is gone, or nobody hears the agent nor reaches the node. */
     public boolean isDead() {
         return isGone() || (agentLost && reachable.filter(reached -> !reached).isPresent());
+    }
+
+    /** A new leader has not heard its agent yet, and still waits for it. */
+    public boolean isUnheard() {
+        return !agentAlive && !agentLost;
     }
 
     /** It is gone because its agent has killed it, and said so. */

@@ -267,7 +267,8 @@ public abstract sealed class ClusterModel permits LoopContext {
     private NodeSight sight(Node node, Optional<NodeId> primary) {
         Optional<AgentSession> session = sessionOf(node).or(() -> supplanting(node));
         boolean alive = session.isPresent() && detector.isAlive(node.agent(), now);
-        boolean lost = !alive && detector.isLost(node.agent(), leaderSinceNanos, now);
+        boolean abandoned = session.isEmpty() && detector.session(node.agent()).isPresent();
+        boolean lost = abandoned || (!alive && detector.isLost(node.agent(), leaderSinceNanos, now));
         Optional<DataReport> data = news.dataOf(node, session).map(told -> asInTheLog(node, told));
         return new NodeSight(
                 node,

@@ -277,7 +277,7 @@ final class Repairs {
         return replica.view()
                 .map(v ->
                         !v.replicationId().equals(primary.replicationId()) && v.keys() / FAR_MORE_KEYS > primary.keys())
-                .orElse(!replica.agentAlive() && !replica.agentLost());
+                .orElse(replica.isUnheard());
     }
 
     static boolean isFencedInVain(RepairCase c) {
