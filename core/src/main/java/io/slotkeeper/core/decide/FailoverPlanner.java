@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * 4 CANNOT_FENCE         the primary hangs, and its agent may not kill it
  * 5 MIN_INTERVAL         the last failover of the shard is too recent
  * 6 NO_ELIGIBLE_REPLICA  or REPLICAS_LAG, when lag alone excludes them
+ * 7 REPLICA_AWAITED      see {@link Latecomers}
  * </pre>
  *
  * Silence is weighed by guard 3 because it can be the observer's fault; a refused connection seen from the same host
@@ -55,7 +56,9 @@ public record FailoverPlanner(FailoverSettings settings) {
                 finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
         List<NodeSight> eligible = ranking.eligible();
         Optional<SkipReason> guard = guard(view, finding, context)
-                .or(() -> eligible.isEmpty() ? Optional.of(whyNone(ranking)) : Optional.empty());
+                .or(() -> eligible.isEmpty()
+                        ? Optional.of(whyNone(ranking))
+                        : Latecomers.objection(view, eligible.get(0)));
         if (guard.isPresent()) {
             return new Decision.Skip(finding, guard.get(), sentence(finding, guard.get(), ranking));
         }
@@ -132,7 +135,7 @@ public record FailoverPlanner(FailoverSettings settings) {
                 (view.replicas().isEmpty() ? "" : failover + " promotes a replica all the same.")
                         + " `slotkeeper resume` ends a pause of all shards, `slotkeeper resume --shard "
                         + view.shard().id() + "` one of this shard.";
-            case REPLICAS_LAG -> failover + " promotes the best all the same, without what it lacks.";
+            case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best all the same, without what it lacks.";
             case NO_ELIGIBLE_REPLICA -> " Start " + view.primary().name() + " again." + lastResort(view);
             default -> "";
         };

@@ -10,6 +10,8 @@ public enum SkipReason {
     NO_ELIGIBLE_REPLICA("no replica can take over"),
     /** Every replica is further behind than allowed. */
     REPLICAS_LAG("every replica lags more than max-lag-bytes behind"),
+    /** A replica that is not up yet may hold more than those that are. */
+    REPLICA_AWAITED("a replica that may hold more is about to come up"),
     /** The old primary may still accept writes somewhere. */
     LEASE_NOT_OVER("the old primary may accept writes until its lease is over for certain"),
     /** The policy leaves a primary alone that a part of the cluster still reaches. */

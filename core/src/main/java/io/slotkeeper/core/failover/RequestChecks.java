@@ -192,7 +192,8 @@ final class RequestChecks {
                 maxLag,
                 Map.of(),
                 context.notPromotable(),
-                request.kind() == ElectionKind.FAILOVER && (!view.primary().isUp() || isUndecided(view)));
+                request.kind() == ElectionKind.FAILOVER
+                        && (!view.primary().isUp() || isUndecided(view) || Evidence.restartedEmpty(view)));
         Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
                 ? unlinked(view, replica).or(() -> forgotten(view, replica))
                 : Optional.empty();

@@ -19,13 +19,15 @@ public final class LastCopies {
         return leaving.stream()
                 .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
                         .map(cluster::view)
-                        .filter(view -> holdsKeys(cluster.sight(node)) && isAtRisk(view))
+                        .filter(view -> mayHoldKeys(cluster.sight(node)) && isAtRisk(view))
                         .map(view -> sentence(node, view.shard().id())))
                 .findFirst();
     }
 
-    private static boolean holdsKeys(NodeSight node) {
-        return node.isUpAs(NodeRole.REPLICA) && node.view().orElseThrow().keys() > 0;
+    private static boolean mayHoldKeys(NodeSight node) {
+        return node.isUpAs(NodeRole.REPLICA)
+                ? node.view().orElseThrow().keys() > 0
+                : node.isUnheard() || node.isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.HUNG);
     }
 
     /** A primary that is merely slow, or whose agent is away while it answers, has its data. */
@@ -33,6 +35,7 @@ public final class LastCopies {
         NodeSight primary = view.primary();
         return !view.shard().slots().isEmpty()
                 && (primary.isDead()
+                        || primary.isUnheard()
                         || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
                         || Evidence.restartedEmpty(view));
     }

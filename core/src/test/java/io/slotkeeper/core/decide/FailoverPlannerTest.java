@@ -76,6 +76,17 @@ class FailoverPlannerTest {
     }
 
     @Test
+    void aNewLeaderHearsAllReplicasUnlessOneHasEverything() {
+        NodeSight unheard =
+                new NodeSight(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
+
+        assertThat(skip(shard(gone(1), at(2, 990), unheard), CALM)).isEqualTo(SkipReason.REPLICA_AWAITED);
+        assertThat(decide(shard(gone(1), at(2, 1000), unheard), CALM)).isInstanceOf(Decision.Promote.class);
+        assertThat(decide(shard(gone(1), at(2, 990), silent(3, false)), CALM)).isInstanceOf(Decision.Promote.class);
+        assertThat(decide(shard(gone(1), at(2, 990), gone(3)), CALM)).isInstanceOf(Decision.Promote.class);
+    }
+
+    @Test
     void equalOffsetsAreDecidedByZoneThenId() {
         ShardView view = shard(gone(1), at(2, 990), at(3, 990));
 

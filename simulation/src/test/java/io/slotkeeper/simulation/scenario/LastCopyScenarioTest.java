@@ -47,6 +47,14 @@ class LastCopyScenarioTest {
         assertRemovalIsRefused();
     }
 
+    @Test
+    void soDoesOneThatIsTooBusyToTellOfItsKeys() {
+        cluster.crash(primary);
+        cluster.hang(replica, true);
+
+        assertRemovalIsRefused();
+    }
+
     /** No pause holds that failover up; a drain does. */
     @Test
     void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
