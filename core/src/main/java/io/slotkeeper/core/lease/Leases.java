@@ -49,6 +49,8 @@ import java.util.stream.Collectors;
  * process that restarted meanwhile would know nothing of the pause. The order matters: heartbeats, then confirmation, then lease ({@code docs/safety.md}, steps 1 and 4).
  */
 public final class Leases {
+    /** Never answers. An agent would ask a real replica where it was before, and with no endorser at all it needs no lease. */
+    private static final Endorser NOBODY = new Endorser(new NodeId("0".repeat(40)), "", 0);
     /** A leader that hears no heartbeat has to find out whether it still leads. */
     private static final long LONGEST_REST_MILLIS = ReportRhythm.LONGEST_MILLIS + 50;
 
@@ -109,7 +111,7 @@ public final class Leases {
                     && mayGrant(shard, session)) {
                 if (!hasLostItsData(shard, session)) {
                     grant(shard, session);
-                } else if (!session.report().guarding().guards() && Evidence.restartedEmpty(context.view(shard))) {
+                } else if (Evidence.restartedEmpty(context.view(shard))) {
                     withhold(shard, session);
                 }
             }
@@ -195,8 +197,9 @@ public final class Leases {
     }
 
     /**
-     * An agent that has started together with its node guards nothing before its first lease, and no election may be possible yet. So it gets one
-     * that is over, with nobody to ask: it fences the node, and lifts that with the first real one.
+     * No election may be possible yet. An agent that has started with its node guards nothing before its first lease, and one that has had a lease
+     * since is endorsed by the replicas' agents. So it gets one that is over, with nobody to ask: it fences the node, and lifts that with the first
+     * real one.
      */
     private void withhold(Shard shard, AgentSession session) {
         session.report()
@@ -209,9 +212,7 @@ public final class Leases {
                                 session.report().sentNanos() - timing.leaseNanos(),
                                 view.runId(),
                                 timing,
-                                shard.replicas().stream()
-                                        .map(replica -> new Endorser(replica.id(), "", 0))
-                                        .toList()))));
+                                List.of(NOBODY)))));
     }
 
     private Endorser endorser(Node replica) {

@@ -27,7 +27,8 @@ public final class LastCopies {
     private static boolean mayHoldKeys(NodeSight node) {
         return node.isUpAs(NodeRole.REPLICA)
                 ? node.view().orElseThrow().keys() > 0
-                : node.isUnheard() || node.isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.HUNG);
+                : node.isUnheard()
+                        || node.isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG);
     }
 
     /** A primary that is merely slow, or whose agent is away while it answers, has its data. */

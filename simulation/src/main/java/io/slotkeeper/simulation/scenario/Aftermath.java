@@ -4,6 +4,7 @@ import static io.slotkeeper.simulation.cluster.Invariants.require;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.core.decide.SkipReason;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -94,7 +95,10 @@ final class Aftermath {
                 // docs/design/slots.md.
                 cluster.redis().startsMayLose(true);
                 start(shard);
-            } else if (shard.nodes().noneMatch(node -> isOfUse(shard, node)) || isUntold(shard) || awaitsData(shard)) {
+            } else if (shard.nodes().noneMatch(node -> isOfUse(shard, node))
+                    || isUntold(shard)
+                    || awaitsData(shard)
+                    || awaitsReplica(shard)) {
                 start(shard);
             }
         }
@@ -132,6 +136,16 @@ final class Aftermath {
                 && !primary.elected
                 && shard.replicas().stream().anyMatch(replica -> cluster.redis().node(replica.id()).usurped)
                 && shard.replicas().stream().noneMatch(replica -> isOfUse(shard, replica));
+    }
+
+    /** Its primary has restarted, and the history says that a replica which may hold more is waited for: that would take a minute. */
+    private boolean awaitsReplica(Shard shard) {
+        FakeNode primary = node(shard);
+        return primary.up
+                && primary.syncHeld
+                && cluster.consensus().state().history().stream()
+                        .anyMatch(entry -> entry.shard().equals(shard.id())
+                                && entry.code().equals(SkipReason.REPLICA_AWAITED.name()));
     }
 
     private void takeDrainsBack() {

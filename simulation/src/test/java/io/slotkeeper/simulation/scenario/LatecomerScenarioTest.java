@@ -31,6 +31,10 @@ class LatecomerScenarioTest {
         cluster.crashTogether(List.of(newer, primary));
         cluster.run(1000);
         cluster.start(primary, true);
+        // It serves while nothing is known to hold more.
+        cluster.run(5000);
+        cluster.write(primary, 1);
+        cluster.run(1000);
         cluster.start(older, false);
         cluster.run(20_000);
     }
