@@ -30,10 +30,12 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** How the adapters find the node of a command or a subscription. */
 class AdaptersIT extends AdaptersAtAShard {
@@ -57,6 +59,34 @@ class AdaptersIT extends AdaptersAtAShard {
         client.get("k");
         try (RedisProbe node = new RedisProbe(primary.address())) {
             node.command("CLIENT", "KILL", "TYPE", "normal");
+        }
+    }
+
+    @Test
+    void jedisClosesThePoolOfANodeThatHasLeftAndMakesAnotherWhenItIsBack() {
+        try (RedisClusterClient redis = jedis(slots, Resend.READS)) {
+            String address = replica.address().toString();
+            ConnectionPool left = redis.getClusterNodes().get(address);
+            ConnectionPool staying =
+                    redis.getClusterNodes().get(primary.address().toString());
+
+            coordinator.skipTo(inMap(primary));
+            Await.until(
+                    SOON,
+                    () -> "a map without the replica",
+                    () -> slots.map().nodes().count() == 1);
+            coordinator.skipTo(inMap(primary));
+
+            Await.until(SOON, () -> "the end of its pool", left::isClosed);
+            assertThatThrownBy(left::getResource).isInstanceOf(JedisConnectionException.class);
+            assertThat(staying.isClosed()).isFalse();
+
+            coordinator.skipTo(inMap(primary), inMap(replica));
+            Await.until(SOON, () -> "the replica's return", () -> redis.getClusterNodes()
+                    .containsKey(address));
+            try (Connection again = redis.getClusterNodes().get(address).getResource()) {
+                assertThat(again.ping()).isTrue();
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -266,13 +267,24 @@ final class FollowingProvider extends ClusterConnectionProvider {
                     poolInUse(old).ifPresent(NodePool::replaced);
                     dropIdle(old);
                 });
-                shard.primary().map(FollowingProvider::addressOf).ifPresent(primary -> {
-                    poolInUse(primary).ifPresent(NodePool::promoted);
-                    cache.setupNodeIfNotExist(primary);
-                });
+                shard.primary()
+                        .map(FollowingProvider::addressOf)
+                        .flatMap(this::poolInUse)
+                        .ifPresent(NodePool::promoted);
             }
         }
+        closePoolsBut(Stream.concat(followed.nodes(), map.nodes()));
         followed = map;
+    }
+
+    /** Pods come back at other addresses, without end. A pool outlives its node by a map, for the threads that go by the older one. */
+    private void closePoolsBut(Stream<Node> named) {
+        Set<HostAndPort> kept = named.map(FollowingProvider::addressOf).collect(Collectors.toSet());
+        pools.forEach((address, pool) -> {
+            if (!kept.contains(address) && pool.isUnused() && pools.remove(address, pool)) {
+                pool.departed();
+            }
+        });
     }
 
     /** Connections to a node that has died look well until a command fails on them, and might have run. */

@@ -11,6 +11,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -28,6 +29,7 @@ final class NodePool extends ConnectionPool {
     });
 
     private final NodeConnections connections;
+    private volatile boolean departed;
 
     private NodePool(NodeConnections connections, GenericObjectPoolConfig<Connection> settings) {
         super(connections, settings);
@@ -48,6 +50,26 @@ final class NodePool extends ConnectionPool {
     /** It is a primary. */
     void promoted() {
         connections.trust();
+    }
+
+    boolean isUnused() {
+        return getNumActive() == 0 && getNumWaiters() == 0;
+    }
+
+    /** Its node has left the map. It is closed on another thread: the one that hands out maps waits for no socket. */
+    void departed() {
+        departed = true;
+        BACKGROUND.execute(this::close);
+    }
+
+    /** A thread that comes too late is to look for its node again, as after a refused connection. */
+    @Override
+    public Connection getResource() {
+        try {
+            return super.getResource();
+        } catch (JedisException e) {
+            throw departed ? new JedisConnectionException("the node has left the slot map", e) : e;
+        }
     }
 
     /** Waits for as long as the settings say, but in parts. */
