@@ -1,11 +1,10 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.Coverage;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +26,7 @@ final class ReleaseCheck {
     static List<String> objections(List<ShardView> shards) {
         List<String> silent = shards.stream()
                 .flatMap(ShardView::nodes)
-                .filter(NodeSight::agentLost)
+                .filter(node -> !node.agentAlive())
                 .map(NodeSight::name)
                 .toList();
         if (!silent.isEmpty()) {
@@ -48,7 +47,11 @@ final class ReleaseCheck {
                     + ", and Redis would drop the data of one of them; wait until it follows, or do what `slotkeeper"
                     + " status` says");
         }
-        if (!mayOverwrite(shard, replica)) {
+        if (!shard.shard().slots().isEmpty() && hasUnknownData(shard.primary())) {
+            return Optional.of(primary + " does not tell what it holds, and might overwrite " + replica.name()
+                    + " with less; wait until it answers, or do what `slotkeeper status` says");
+        }
+        if (!Evidence.mayOverwrite(shard, replica)) {
             return Optional.empty();
         }
         return Optional.of(primary + " has restarted and would overwrite " + replica.name()
@@ -59,15 +62,13 @@ final class ReleaseCheck {
                                 + replica.node().agent() + "`"));
     }
 
-    private static boolean mayOverwrite(ShardView shard, NodeSight replica) {
-        NodeSight primary = shard.primary();
-        if (shard.shard().slots().isEmpty()
-                || !primary.isUpAs(NodeRole.PRIMARY)
-                || primary.view().filter(NodeView::syncHeld).isEmpty()) {
+    /** It is released as soon as it answers, whatever it turns out to hold. One that is merely slow has what it had. */
+    private static boolean hasUnknownData(NodeSight primary) {
+        if (primary.isUp() || primary.isGone()) {
             return false;
         }
-        return (replica.isUp() && replica.view().isPresent())
-                ? Coverage.of(primary, replica) != Coverage.ALL
-                : primary.view().filter(NodeView::isUnproven).isPresent();
+        return primary.isUnusable()
+                || primary.isIn(ProcessState.LOADING)
+                || primary.view().map(NodeView::isUnproven).orElse(true);
     }
 }

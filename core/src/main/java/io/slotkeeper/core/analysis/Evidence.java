@@ -84,6 +84,19 @@ public final class Evidence {
                 && view.anyReplica(replica -> isUndecided(view.primary(), replica));
     }
 
+    /** Whether a primary that has started holds back copies from a replica that has, or may have, what it lacks. */
+    public static boolean mayOverwrite(ShardView shard, NodeSight replica) {
+        NodeSight primary = shard.primary();
+        if (shard.shard().slots().isEmpty()
+                || !primary.isUpAs(NodeRole.PRIMARY)
+                || primary.view().filter(NodeView::syncHeld).isEmpty()) {
+            return false;
+        }
+        return (replica.isUp() && replica.view().isPresent())
+                ? Coverage.of(primary, replica) != Coverage.ALL
+                : primary.view().filter(NodeView::isUnproven).isPresent();
+    }
+
     /** Whether nobody can tell which of the two has the data that counts. */
     static boolean isUndecided(NodeSight primary, NodeSight replica) {
         return replica.isUpAs(NodeRole.REPLICA) && Coverage.of(primary, replica).isUndecided();
@@ -111,10 +124,13 @@ public final class Evidence {
 
     /** The leader does not reach the primary, and a replica's agent does. One that nobody guards goes on accepting writes. */
     static boolean primaryPartitioned(ShardView view) {
-        return isCutOff(view)
-                && view.primary().isGuarded()
-                && view.anyReplica(
-                        replica -> replica.agentAlive() && replica.seesPrimary().orElse(false));
+        return isCutOff(view) && view.primary().isGuarded() && replicaSeesPrimary(view);
+    }
+
+    /** The agent of a replica has reached the primary. */
+    public static boolean replicaSeesPrimary(ShardView view) {
+        return view.anyReplica(
+                replica -> replica.agentAlive() && replica.seesPrimary().orElse(false));
     }
 
     /** Its agent is lost, and the leader does not reach it. */

@@ -19,7 +19,7 @@ public final class LastCopies {
         return leaving.stream()
                 .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
                         .map(cluster::view)
-                        .filter(view -> mayHoldKeys(cluster.sight(node)) && isAtRisk(view))
+                        .filter(view -> mayHoldKeys(cluster.sight(node)) && isAtRisk(view, cluster.sight(node)))
                         .map(view -> sentence(node, view.shard().id())))
                 .findFirst();
     }
@@ -28,21 +28,27 @@ public final class LastCopies {
         return node.isUpAs(NodeRole.REPLICA)
                 ? node.view().orElseThrow().keys() > 0
                 : node.isUnheard()
+                        || node.isUnusable()
+                        || (node.agentLost() && !node.isDead())
                         || node.isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG);
     }
 
-    /** A primary that is merely slow, or whose agent is away while it answers, has its data. */
-    private static boolean isAtRisk(ShardView view) {
-        NodeSight primary = view.primary();
+    private static boolean isAtRisk(ShardView view, NodeSight leaving) {
         return !view.shard().slots().isEmpty()
-                && (primary.isDead()
-                        || primary.isUnheard()
-                        || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
-                        || Evidence.restartedEmpty(view));
+                && (isPrimaryAway(view) || Evidence.restartedEmpty(view) || Evidence.mayOverwrite(view, leaving));
+    }
+
+    /** One that is merely slow, or whose agent is away, has its data as long as it feeds a replica: a process that has restarted does not. */
+    private static boolean isPrimaryAway(ShardView view) {
+        NodeSight primary = view.primary();
+        return primary.isDead()
+                || primary.isUnheard()
+                || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
+                || (!primary.isUp() && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
     }
 
     private static String sentence(Node node, String shard) {
-        return "the primary of shard " + shard + " is down or has lost keys, and node '" + node.agent()
+        return "the primary of shard " + shard + " is down or may have lost keys, and node '" + node.agent()
                 + "' would be emptied of what may be their last copy; wait until the shard serves, run `slotkeeper failover "
                 + shard + "`, or stop the node first if its data is of no use";
     }

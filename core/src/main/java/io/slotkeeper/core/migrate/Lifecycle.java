@@ -30,7 +30,8 @@ final class Lifecycle {
         if (port.state().hasToWait(queued.plan())) {
             return;
         }
-        Optional<String> lastCopy = queued.plan().kind() == OperationKind.REMOVE_REPLICA
+        OperationKind kind = queued.plan().kind();
+        Optional<String> lastCopy = kind == OperationKind.REMOVE_REPLICA || kind == OperationKind.FORGET_NODE
                 ? port.lastCopy(queued.plan().nodes())
                 : Optional.empty();
         if (lastCopy.isPresent()) {

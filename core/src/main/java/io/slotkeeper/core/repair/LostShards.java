@@ -134,9 +134,11 @@ public final class LostShards {
         }
     }
 
-    /** Whether a replica whose agent is silent still holds the data matters when the primary is lost. */
+    /** Whether a replica whose agent is silent still holds the data matters when the primary may have lost it. */
     private void probeSilent(ShardView view) {
-        if (!view.primary().isDead() || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
+        boolean sound = view.primary().isUp()
+                && view.primary().view().filter(NodeView::isUnproven).isEmpty();
+        if (sound || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
             probedNanos.remove(view.shard().id());
             return;
         }

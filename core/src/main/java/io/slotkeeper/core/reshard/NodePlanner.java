@@ -88,9 +88,7 @@ final class NodePlanner {
                         "node '" + node.agent() + "' is in no shard; only a replica can be removed from one");
             }
         }
-        LastCopies.among(context, nodes).ifPresent(why -> {
-            throw new RefusedException(RefusalCode.PRIMARY_DOWN, why);
-        });
+        refuseLastCopy(nodes);
         String text = nodes.stream()
                 .map(node -> node.agent() + " (" + node.address() + ") of shard "
                         + shardOf(node).orElseThrow().id())
@@ -110,8 +108,15 @@ final class NodePlanner {
                                 + " node first, or take a replica out of its shard with remove-replica");
             }
         }
+        refuseLastCopy(nodes);
         String text = "forget " + names(nodes) + ".";
         return OperationPlan.ofNodes(start.kind(), onlyShard(nodes), text, nodes);
+    }
+
+    private void refuseLastCopy(List<Node> nodes) {
+        LastCopies.among(context, nodes).ifPresent(why -> {
+            throw new RefusedException(RefusalCode.PRIMARY_DOWN, why);
+        });
     }
 
     /** The node's shard. */

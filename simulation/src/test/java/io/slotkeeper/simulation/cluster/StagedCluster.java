@@ -152,6 +152,14 @@ public final class StagedCluster extends FakeCluster {
         agents().forEach(this::isolateFromCoordinators);
     }
 
+    /** All of them at once: they keep their log, and know nothing of what agents have reported. */
+    public void restartCoordinators() {
+        coordinators().forEach(FakeCoordinator::crash);
+        run(1000);
+        coordinators().forEach(FakeCoordinator::restart);
+        log().elect(coordinators().get(0));
+    }
+
     /** The log whose leader the test chooses. */
     public FakeLog log() {
         return (FakeLog) consensus();

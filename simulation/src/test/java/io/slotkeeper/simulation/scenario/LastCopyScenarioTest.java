@@ -18,6 +18,8 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica that leaves is emptied. Failovers of its shard are paused here, so it stays the only node with the keys. */
 class LastCopyScenarioTest {
@@ -62,6 +64,43 @@ class LastCopyScenarioTest {
         cluster.run(1000);
         cluster.restartUnseen(primary, true);
         assertRemovalIsRefused();
+    }
+
+    @Test
+    void soDoesOneThatCannotBeComparedWithIt() {
+        cluster.hang(replica, true);
+        cluster.run(2000);
+        cluster.restartUnseen(primary, true);
+
+        assertRemovalIsRefused();
+    }
+
+    @Test
+    void theReplicaOfAPrimaryThatHasRestartedWithoutItsAgentStays() {
+        primary.stop();
+        cluster.run(2000);
+        cluster.restartUnseen(primary, true);
+
+        assertRemovalIsRefused();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REMOVE_REPLICA, false", "REMOVE_REPLICA, true", "FORGET_NODE, false", "FORGET_NODE, true"})
+    void oneWithoutAnAgentStaysAsLongAsItRuns(OperationKind kind, boolean primaryIsBack) {
+        replica.stop();
+        cluster.run(2000);
+        cluster.crash(primary);
+        if (primaryIsBack) {
+            cluster.start(primary, true);
+        }
+        cluster.run(3000);
+        assertThat(refused(cluster, request(kind, "", replica.name()))).isEqualTo(RefusalCode.PRIMARY_DOWN);
+
+        cluster.crash(replica);
+        cluster.run(3000);
+
+        accepted(cluster, request(kind, "", replica.name()));
+        assertThat(cluster.shard("s1").replicas()).isEmpty();
     }
 
     @Test

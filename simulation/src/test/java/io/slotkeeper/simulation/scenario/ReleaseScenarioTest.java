@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.record.Charge;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.request.CustodyResult;
@@ -33,6 +34,26 @@ class ReleaseScenarioTest {
         cluster.run(10_000);
         release();
         assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
+    }
+
+    @Test
+    void notWhileAPrimaryCannotBeAsked() {
+        cluster.crash(replica);
+        cluster.restartUnseen(primary, true);
+        primary.problem(NodeProblem.WRONG_PASSWORD);
+        cluster.run(3000);
+
+        assertThat(refusal()).contains("does not tell what it holds");
+    }
+
+    @Test
+    void notBeforeANewLeaderHasHeardEveryAgent() {
+        primary.stop();
+        cluster.restartUnseen(primary, true);
+        cluster.restartCoordinators();
+        cluster.run(2000);
+
+        assertThat(refusal()).contains("(" + primary.name() + ") are silent");
     }
 
     @Test
