@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param condition what its agent tells of what clients would meet there; absent when it does not
  * @param killed why its agent has killed the process that was last seen, {@link KillReason#NONE} when it has not
  * @param usurped this coordinator found another server at its address when it last asked
+ * @param abandoned its agent reports another node, at another address
  */
 public record NodeSight(
         Node node,
@@ -42,7 +43,8 @@ public record NodeSight(
         boolean dataAwaited,
         Optional<NodeCondition> condition,
         KillReason killed,
-        boolean usurped) {
+        boolean usurped,
+        boolean abandoned) {
     /** A link that breaks is there again within a second, unless something is wrong. */
     private static final long CUT_OFF_AFTER_MILLIS = 3000;
 
@@ -76,6 +78,7 @@ public record NodeSight(
                 false,
                 Optional.empty(),
                 KillReason.NONE,
+                false,
                 false);
     }
 
@@ -160,7 +163,7 @@ public record NodeSight(
 
     /** Its agent was guarding it when it was last heard, if it was: it refuses writes when it has had no lease for long enough. */
     public boolean isGuarded() {
-        return report.filter(r -> !r.guarding().guards()).isEmpty();
+        return !abandoned && report.filter(r -> !r.guarding().guards()).isEmpty();
     }
 
     /** A replica that has received nothing for so long that something must be wrong. */

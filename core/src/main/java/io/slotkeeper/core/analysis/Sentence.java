@@ -3,6 +3,8 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.WriteObstacle;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -117,8 +119,17 @@ final class Sentence {
     }
 
     static String agentLost(ShardView view) {
-        return "No reports from " + agents(view, NodeSight::agentLost)
-                + "; nobody guards the node beside it. Start the agent again."
+        Predicate<NodeSight> silent = node -> node.agentLost() && !node.abandoned();
+        List<String> causes = new ArrayList<>();
+        if (view.anyNode(silent)) {
+            causes.add("No reports from " + agents(view, silent)
+                    + "; nobody guards the node beside it. Start the agent again.");
+        }
+        view.nodes()
+                .filter(NodeSight::abandoned)
+                .forEach(node -> causes.add("The agent of " + node.name()
+                        + " reports another node now; nobody guards this one. Stop it, or give it its agent back."));
+        return String.join(" ", causes)
                 + view.replicas().stream()
                         .filter(replica ->
                                 replica.agentLost() && !replica.reachable().orElse(false))

@@ -282,7 +282,8 @@ public abstract sealed class ClusterModel permits LoopContext {
                 data.isEmpty() && alive && isToldOfSoon(session.get()),
                 session.flatMap(news::conditionOf),
                 news.killed(node, session),
-                sightings.isUsurped(node.id(), now));
+                sightings.isUsurped(node.id(), now),
+                abandoned);
     }
 
     private boolean isToldOfSoon(AgentSession session) {

@@ -112,7 +112,7 @@ final class RequestChecks {
                     "primary " + primary.name() + " does not answer, and a switchover needs it; use failover"));
         }
         return request.kind() == ElectionKind.FAILOVER
-                ? unfenceable(primary).map(why -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, why))
+                ? unfenceable(view).map(why -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, why))
                 : Optional.empty();
     }
 
@@ -120,7 +120,8 @@ final class RequestChecks {
      * Why the primary can go on accepting writes beside another one. Its agent can fence or kill it, or it is gone; or its agent is
      * silent, nobody reaches it, and its lease ends by itself.
      */
-    private static Optional<String> unfenceable(NodeSight primary) {
+    private static Optional<String> unfenceable(ShardView view) {
+        NodeSight primary = view.primary();
         String start = "primary " + primary.name() + " may accept writes: ";
         if (canBeFenced(primary) || primary.isGone() || isToBeKilled(primary)) {
             return Optional.empty();
@@ -137,6 +138,10 @@ final class RequestChecks {
         if (!primary.agentLost()) {
             return Optional.of(
                     start + "its agent has not been heard since this coordinator leads; try again in some seconds");
+        }
+        if (!primary.isGuarded() && Evidence.replicaSeesPrimary(view)) {
+            return Optional.of(start
+                    + "no agent guards it, and it answers its replicas; stop the node: a replica then takes over");
         }
         return primary.reachable().filter(reached -> !reached).isPresent()
                 ? Optional.empty()

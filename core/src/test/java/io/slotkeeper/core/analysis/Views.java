@@ -112,7 +112,8 @@ public final class Views {
                 false,
                 s.condition(),
                 s.killed(),
-                s.usurped());
+                s.usurped(),
+                s.abandoned());
     }
 
     /** The same, and its agent is about to tell of its data. */
@@ -129,7 +130,8 @@ public final class Views {
                 true,
                 s.condition(),
                 s.killed(),
-                s.usurped());
+                s.usurped(),
+                s.abandoned());
     }
 
     /** A replica that has received nothing for so long. */
@@ -146,7 +148,8 @@ public final class Views {
                 s.dataAwaited(),
                 s.condition(),
                 s.killed(),
-                s.usurped());
+                s.usurped(),
+                s.abandoned());
     }
 
     public static NodeView view(int number) {
@@ -169,7 +172,8 @@ public final class Views {
                 s.dataAwaited(),
                 Optional.of(condition),
                 s.killed(),
-                s.usurped());
+                s.usurped(),
+                s.abandoned());
     }
 
     /** A view with another history, number of keys and offset. */

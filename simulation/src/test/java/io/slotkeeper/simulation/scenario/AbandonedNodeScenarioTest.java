@@ -2,15 +2,19 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A host is replaced: an agent of the same name reports again, about a new node at another address. Nobody guards the former node. */
 class AbandonedNodeScenarioTest {
-    private final StagedCluster cluster = StagedCluster.formed(1, 2);
+    private final StagedCluster cluster = StagedCluster.formed(1, 2, true);
     private final FakeAgent primary = cluster.primaryOf("s1");
     private final List<FakeAgent> replicas = cluster.replicasOf("s1");
 
@@ -39,6 +43,25 @@ class AbandonedNodeScenarioTest {
         assertThat(cluster.acceptsWrites(primary)).isTrue();
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
         assertThat(cluster.isWell()).isFalse();
+        assertThat(cluster.leader().loop().overview(cluster.now()).toString())
+                .contains("reports another node now")
+                .doesNotContain("Start the agent again");
+    }
+
+    /** No lease of its own ends its writes. */
+    @Test
+    void oneThatOnlyItsReplicasReachStaysWhoeverAsks() {
+        moveAgentOf(primary);
+        cluster.isolateFromCoordinators(primary);
+        cluster.run(10_000);
+
+        long asked = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 5000));
+        cluster.run(10_000);
+
+        assertThat(cluster.answer(asked).orElseThrow())
+                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+                        .contains("no agent guards it"));
+        assertThat(replicas).noneMatch(cluster::acceptsWrites);
     }
 
     @Test
