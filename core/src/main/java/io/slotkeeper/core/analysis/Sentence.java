@@ -54,6 +54,12 @@ final class Sentence {
                 + view.primary().node().agent() + "`.";
     }
 
+    static String copyPostponed(ShardView view) {
+        return "Primary " + view.primary().name() + " has restarted and feeds no replica yet: "
+                + names(view, replica -> !replica.isUp())
+                + " may hold what it lacks. Bring that node and its agent back, or stop it and take it out with `slotkeeper remove-replica`.";
+    }
+
     /** What is known of the cause, and else what it mostly is. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()
@@ -128,7 +134,7 @@ final class Sentence {
         view.nodes()
                 .filter(NodeSight::abandoned)
                 .forEach(node -> causes.add("The agent of " + node.name()
-                        + " reports another node now; nobody guards this one. Stop it, or give it its agent back."));
+                        + " is beside it no more; nobody guards it. Stop it if it runs, or give it its agent back."));
         return String.join(" ", causes)
                 + view.replicas().stream()
                         .filter(replica ->

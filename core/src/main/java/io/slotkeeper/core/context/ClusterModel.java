@@ -247,16 +247,22 @@ public abstract sealed class ClusterModel permits LoopContext {
         return session.isPresent() && isAboutAnother(session.get().report(), node) ? Optional.empty() : session;
     }
 
+    /** That nothing listens at another address is no news of the node. What runs there and has not said who it is may be the node, which has moved. */
     private static boolean isAboutAnother(AgentReport report, Node node) {
-        return report.view().isPresent() && !report.view().get().id().equals(node.id());
+        return report.view().isPresent()
+                ? !report.view().get().id().equals(node.id())
+                : report.process() == ProcessState.GONE && !isAtAddressOf(report, node);
+    }
+
+    private static boolean isAtAddressOf(AgentReport report, Node node) {
+        return report.identity().host().equals(node.host()) && report.identity().port() == node.port();
     }
 
     /** The session of a node's agent that says that another node answers at the node's address. */
     private Optional<AgentSession> supplanting(Node node) {
         return detector.session(node.agent())
                 .filter(session -> session.report().process() == ProcessState.UP)
-                .filter(session -> session.report().identity().host().equals(node.host())
-                        && session.report().identity().port() == node.port());
+                .filter(session -> isAtAddressOf(session.report(), node));
     }
 
     /** All that is known of a node at this moment. */

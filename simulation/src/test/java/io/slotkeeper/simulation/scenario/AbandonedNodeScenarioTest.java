@@ -7,6 +7,7 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +45,25 @@ class AbandonedNodeScenarioTest {
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
         assertThat(cluster.isWell()).isFalse();
         assertThat(cluster.leader().loop().overview(cluster.now()).toString())
-                .contains("reports another node now")
+                .contains("is beside it no more")
                 .doesNotContain("Start the agent again");
+    }
+
+    /** A sidecar starts before its server. */
+    @Test
+    void thatNothingListensAtTheNewAddressIsNoCrash() {
+        primary.stop();
+        cluster.run(3000);
+        FakeNode notStarted = cluster.addNode();
+        cluster.redis().crash(notStarted);
+        cluster.addAgent(primary.name(), "elsewhere", notStarted);
+        cluster.run(10_000);
+        assertThat(replicas).noneMatch(cluster::acceptsWrites);
+
+        cluster.crash(primary);
+
+        assertThat(cluster.runUntil(() -> replicas.stream().anyMatch(cluster::acceptsWrites), 3000))
+                .isTrue();
     }
 
     /** No lease of its own ends its writes. */
