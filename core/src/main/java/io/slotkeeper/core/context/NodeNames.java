@@ -22,16 +22,29 @@ public final class NodeNames {
 
     /** For who wants to use it: the one that is there, if any is. */
     public Optional<Node> present(String name) {
-        return context.state().nodesNamed(name).max(Comparator.comparing(this::isThere));
+        return context.state()
+                .nodesNamed(name)
+                .max(Comparator.comparing(this::isThere).thenComparing(this::isInAShard));
     }
 
     /** For who wants to take it out: the one that is gone, if any is. */
     public Optional<Node> gone(String name) {
         return context.state()
                 .nodesNamed(name)
-                .min(Comparator.comparing(this::isThere)
-                        .thenComparing(
-                                node -> context.state().map().shardOf(node.id()).isEmpty()));
+                .min(Comparator.comparing(this::isThere).thenComparing(node -> !isInAShard(node)));
+    }
+
+    /** The same for who wants to take it out of its shard. */
+    public Optional<Node> leavingItsShard(String name) {
+        return context.state()
+                .nodesNamed(name)
+                .filter(this::isInAShard)
+                .min(Comparator.comparing(this::isThere))
+                .or(() -> gone(name));
+    }
+
+    private boolean isInAShard(Node node) {
+        return context.state().map().shardOf(node.id()).isPresent();
     }
 
     private boolean isThere(Node node) {

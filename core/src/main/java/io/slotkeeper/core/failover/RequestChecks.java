@@ -202,8 +202,8 @@ final class RequestChecks {
         Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
                 ? unlinked(view, replica).or(() -> forgotten(view, replica))
                 : Optional.empty();
-        Optional<NodeSight> wanted = request.to().flatMap(to -> view.replicas().stream()
-                .filter(r -> r.id().hex().equals(to) || r.node().agent().equals(to))
+        Optional<NodeSight> wanted = request.to().flatMap(names::present).flatMap(to -> view.replicas().stream()
+                .filter(r -> r.id().equals(to.id()))
                 .findFirst());
         if (wanted.isPresent()) {
             return checkWanted(ranking, linked, wanted.get());

@@ -28,9 +28,10 @@ public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         }
         String text = "Node " + node.abbreviated() + " of agent " + gone.agent() + " left the cluster and is gone.";
-        return ApplyOutcome.unpublished(
-                state.withOutside(Entries.without(state.map().outside(), gone.agent()))
-                        .withoutNode(node)
-                        .withHistory(atMillis, "", type(), "NODE_DROPPED", text, Map.of()));
+        ClusterState left = state.withoutNode(node);
+        if (left.nodeOfAgent(gone.agent()).isEmpty()) {
+            left = left.withOutside(Entries.without(state.map().outside(), gone.agent()));
+        }
+        return ApplyOutcome.unpublished(left.withHistory(atMillis, "", type(), "NODE_DROPPED", text, Map.of()));
     }
 }

@@ -36,12 +36,14 @@ public record OutsideAddressChanged(String agent, Optional<Address> address, lon
         String text = "Clients outside reach the node of agent " + agent
                 + address.map(known -> " at " + known + ".").orElse(" at its own address.");
         ClusterState told = state.withOutside(outside);
-        Optional<Shard> shard = state.nodeOfAgent(agent).map(Node::id).flatMap(state.map()::shardOf);
-        if (shard.isEmpty()) {
+        List<Shard> shards = state.map().shards().stream()
+                .filter(shard -> shard.nodes().map(Node::agent).anyMatch(agent::equals))
+                .toList();
+        if (shards.isEmpty()) {
             return ApplyOutcome.unpublished(told.withHistory(atMillis, "", type(), CODE, text, Map.of()));
         }
-        SlotMapDelta delta = told.deltaOf(CODE, List.of(shard.get()));
+        SlotMapDelta delta = told.deltaOf(CODE, shards);
         return ApplyOutcome.changed(
-                told.withMap(delta).withHistory(atMillis, shard.get().id(), type(), CODE, text, Map.of()), delta);
+                told.withMap(delta).withHistory(atMillis, shards.get(0).id(), type(), CODE, text, Map.of()), delta);
     }
 }

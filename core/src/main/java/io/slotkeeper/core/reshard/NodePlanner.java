@@ -79,7 +79,10 @@ final class NodePlanner {
     }
 
     private OperationPlan removeReplica(OperationRequest.Start start) {
-        List<Node> nodes = start.nodes().stream().map(this::leaving).distinct().toList();
+        List<Node> nodes = start.nodes().stream()
+                .map(name -> names.leavingItsShard(name).orElseThrow(() -> names.unknown(name)))
+                .distinct()
+                .toList();
         for (Node node : nodes) {
             Optional<Shard> shard = refusePrimary(node);
             if (shard.isEmpty()) {

@@ -56,4 +56,17 @@ class OutsideAddressChangedTest {
         assertThat(after(outcome.state(), new NodeDropped(id(6), AT)).map().outside())
                 .isEmpty();
     }
+
+    @Test
+    void aFormerNodeOfTheSameAgentNeitherHidesItNorTakesItAlong() {
+        Node former = new Node(id(0), "10.0.0.99", 6379, 16379, "z0", "a2");
+        ApplyOutcome outcome =
+                told(2, Optional.of(OUTSIDE)).applyTo(after(Samples.formed(), new NodeRegistered(former, AT)));
+
+        assertThat(outcome.delta().orElseThrow().shards())
+                .extracting(shard -> shard.id())
+                .containsExactly("s1");
+        assertThat(after(outcome.state(), new NodeDropped(id(0), AT)).map().outsideOf(node(2)))
+                .contains(OUTSIDE);
+    }
 }
