@@ -182,6 +182,9 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.server(replica).kill9();
         cluster.server(primary).kill9();
         cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").toString()).contains("COPY_POSTPONED"));
         cluster.agents().restartEmpty(replica, UnaryOperator.identity());
 
         Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(before))

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * <pre>
  * every agent is heard
  * no primary holds back copies from a replica that has, or may have, what it lacks
+ * no primary may turn out to be such a one
  * no former primary still claims slots, or keeps keys that its successor may lack
  * </pre>
  */
@@ -51,6 +52,10 @@ final class ReleaseCheck {
             return Optional.of(primary + " does not tell what it holds, and might overwrite " + replica.name()
                     + " with less; wait until it answers, or do what `slotkeeper status` says");
         }
+        if (!shard.shard().slots().isEmpty() && shard.primary().isGone() && runsWithoutTakingOver(replica)) {
+            return Optional.of(primary + " is down, and might come back with less than " + replica.name()
+                    + ", which cannot take over; do what `slotkeeper status` says first");
+        }
         if (!Evidence.mayOverwrite(shard, replica)) {
             return Optional.empty();
         }
@@ -70,5 +75,11 @@ final class ReleaseCheck {
         return primary.isUnusable()
                 || primary.isIn(ProcessState.LOADING)
                 || primary.view().map(NodeView::isUnproven).orElse(true);
+    }
+
+    /** Redis promotes no replica that has had no link since its start. */
+    private static boolean runsWithoutTakingOver(NodeSight replica) {
+        return !replica.isGone()
+                && !(replica.isUp() && replica.view().filter(NodeView::synced).isPresent());
     }
 }

@@ -38,6 +38,7 @@ import java.util.function.Predicate;
  * REPLICA_DOWN             its agent says: process gone or silent, or another node there       alert
  * REPLICA_CUT_OFF          a replica is up and has received nothing for some seconds           alert
  * SHARD_WITHOUT_REPLICA    no replica is up                                                    alert
+ * COPY_POSTPONED           a restarted primary waits for a replica that may hold more          alert
  * </pre>
  */
 public enum AnalysisCode {
@@ -62,7 +63,8 @@ public enum AnalysisCode {
             ALERT, view -> view.anyReplica(r -> r.obstacle().isPresent()), Sentence::replicaRefusesWrites),
     REPLICA_DOWN(ALERT, Evidence::replicaDown, Sentence::replicaDown),
     REPLICA_CUT_OFF(ALERT, Evidence::replicaCutOff, Sentence::replicaCutOff),
-    SHARD_WITHOUT_REPLICA(ALERT, Evidence::withoutReplica, Sentence::withoutReplica);
+    SHARD_WITHOUT_REPLICA(ALERT, Evidence::withoutReplica, Sentence::withoutReplica),
+    COPY_POSTPONED(ALERT, Evidence::copyPostponed, Sentence::copyPostponed);
 
     private final Action action;
     private final Predicate<ShardView> evidence;

@@ -84,6 +84,11 @@ public final class Evidence {
                 && view.anyReplica(replica -> isUndecided(view.primary(), replica));
     }
 
+    /** A primary that has started feeds no replica, since one of them cannot be compared with it yet. */
+    static boolean copyPostponed(ShardView view) {
+        return view.anyReplica(replica -> !replica.isUp() && mayOverwrite(view, replica));
+    }
+
     /** Whether a primary that has started holds back copies from a replica that has, or may have, what it lacks. */
     public static boolean mayOverwrite(ShardView shard, NodeSight replica) {
         NodeSight primary = shard.primary();

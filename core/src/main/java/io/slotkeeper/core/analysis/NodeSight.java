@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param condition what its agent tells of what clients would meet there; absent when it does not
  * @param killed why its agent has killed the process that was last seen, {@link KillReason#NONE} when it has not
  * @param usurped this coordinator found another server at its address when it last asked
- * @param abandoned its agent reports another node, at another address
+ * @param abandoned its agent is at another address, and finds another node there, or none
  */
 public record NodeSight(
         Node node,
@@ -120,6 +120,14 @@ public record NodeSight(
     /** A new leader has not heard its agent yet, and still waits for it. */
     public boolean isUnheard() {
         return !agentAlive && !agentLost;
+    }
+
+    /** Its process runs, for all that is known, and nobody can ask what it holds. */
+    public boolean runsUnasked() {
+        return isUnheard()
+                || isUnusable()
+                || (agentLost && !isDead())
+                || isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.BUSY);
     }
 
     /** It is gone because its agent has killed it, and said so. */

@@ -15,8 +15,9 @@ import java.util.Optional;
  * holds what it has read from disk     reads its own data; or is down, in the primary's first minute
  * </pre>
  */
-final class Latecomers {
-    private static final long STARTING_SECONDS = 60;
+public final class Latecomers {
+    /** For so long after a primary's start a replica that is down may be on its way. */
+    public static final long STARTING_MILLIS = 60_000;
 
     private Latecomers() {}
 
@@ -42,7 +43,7 @@ final class Latecomers {
     private static boolean hasJustStarted(NodeSight primary) {
         return primary.dataAwaited()
                 || primary.data()
-                        .filter(data -> data.uptimeSeconds() < STARTING_SECONDS)
+                        .filter(data -> data.uptimeSeconds() < STARTING_MILLIS / 1000)
                         .isPresent();
     }
 }

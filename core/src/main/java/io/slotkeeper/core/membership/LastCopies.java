@@ -27,10 +27,7 @@ public final class LastCopies {
     private static boolean mayHoldKeys(NodeSight node) {
         return node.isUpAs(NodeRole.REPLICA)
                 ? node.view().orElseThrow().keys() > 0
-                : node.isUnheard()
-                        || node.isUnusable()
-                        || (node.agentLost() && !node.isDead())
-                        || node.isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG);
+                : node.runsUnasked() || node.isIn(ProcessState.HUNG);
     }
 
     private static boolean isAtRisk(ShardView view, NodeSight leaving) {

@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.decide.Latecomers;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
  * @param reported what it last said of itself
  */
 record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeView reported) {
-    private static final long LATECOMERS_MILLIS = 60_000;
 
     boolean isPrimaryOfMap() {
         return sight.id().equals(shard.primary().id());
@@ -62,9 +62,11 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
     }
 
-    /** A replica that is down, or reads its data from disk, may have more of it than a primary that was quicker to start. */
+    /** A replica may have more than a primary that was quicker to start. One that is down or hangs may never come, and is not waited for long. */
     boolean mayComeUp(NodeSight replica) {
-        return !replica.isUp() && !isKnownFor(LATECOMERS_MILLIS) && !hasSucceeded(replica);
+        return !replica.isUp()
+                && (replica.runsUnasked() || !isKnownFor(Latecomers.STARTING_MILLIS))
+                && !hasSucceeded(replica);
     }
 
     /** This process was in sync with that node, and has taken over without an election: its data are not from its disk. */

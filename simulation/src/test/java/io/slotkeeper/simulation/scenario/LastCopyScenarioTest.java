@@ -120,6 +120,29 @@ class LastCopyScenarioTest {
         assertThat(cluster.shard("s1").replicas()).isEmpty();
     }
 
+    /** The operator for Kubernetes goes by that, since it deletes the disk too. */
+    @Test
+    void theStatusTellsOfOneThatIsDownAndMayHoldMore() {
+        cluster.crash(replica);
+        cluster.run(3000);
+        assertThat(findings()).doesNotContain("COPY_POSTPONED");
+
+        cluster.restartUnseen(primary, true);
+        cluster.run(3000);
+
+        assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold what it lacks");
+    }
+
+    private String findings() {
+        return cluster.leader()
+                .loop()
+                .overview(cluster.now())
+                .shards()
+                .get(0)
+                .findings()
+                .toString();
+    }
+
     @Test
     void aRemovalThatHasWaitedLooksAgain() {
         Operation before = accepted(

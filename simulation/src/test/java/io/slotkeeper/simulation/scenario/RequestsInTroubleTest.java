@@ -1,0 +1,173 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
+import static io.slotkeeper.simulation.scenario.TroubledShard.ID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.decide.Latecomers;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.CustodyRequest;
+import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.Request;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.scenario.TroubledShard.Agent;
+import io.slotkeeper.simulation.scenario.TroubledShard.Host;
+import io.slotkeeper.simulation.scenario.TroubledShard.Server;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Whatever people ask for while a shard is in whatever trouble: granted or refused, the shard serves all its keys once the trouble is over. A guard
+ * that takes "not known" for "fine" fails here. {@code slotkeeper.troubles} says how many of the combinations are tried.
+ */
+class RequestsInTroubleTest {
+    private static final int SAMPLE = Integer.getInteger("slotkeeper.troubles", 30);
+
+    private final StagedCluster cluster = StagedCluster.formed(2, 1);
+    private final FakeAgent primary = cluster.primaryOf(ID);
+    private final FakeAgent replica = cluster.replicasOf(ID).get(0);
+    private final SlotSet slots = cluster.shard(ID).slots();
+    private long keys;
+
+    enum Wish {
+        NONE_FOR_LONG,
+        REMOVE_REPLICA,
+        FORGET,
+        ADD_REPLICA,
+        MOVE,
+        RELEASE,
+        SWITCHOVER,
+        DRAIN
+    }
+
+    record Case(TroubledShard shard, Wish wish, boolean primaryHealsFirst) {
+        /** Each is in the docs: of safety, of data, of resharding, of adopting. */
+        boolean isBeyondPromise() {
+            Host first = shard.primary();
+            Host second = shard.replica();
+            boolean unfenced = first.server() == Server.HUNG && first.agent() == Agent.AWAY;
+            boolean givenUp =
+                    switch (wish) {
+                        case NONE_FOR_LONG -> second.seemsDown() || second.server() == Server.HUNG;
+                        case REMOVE_REPLICA, FORGET -> second.seemsDown();
+                        case RELEASE -> first.seemsDown() && second.seemsDown();
+                        default -> false;
+                    };
+            return unfenced || (givenUp && !first.server().hasAllKeys());
+        }
+    }
+
+    static Stream<Case> sample() {
+        List<Case> all = new ArrayList<>();
+        for (TroubledShard shard : TroubledShard.all()) {
+            for (Wish wish : Wish.values()) {
+                all.add(new Case(shard, wish, true));
+                all.add(new Case(shard, wish, false));
+            }
+        }
+        all.removeIf(Case::isBeyondPromise);
+        Collections.shuffle(all, new Random(1));
+        return all.stream().limit(SAMPLE);
+    }
+
+    static Stream<Case> thoseThatHaveLostKeys() {
+        Host older = new Host(Server.BACK_WITH_LESS, Agent.WELL);
+        return Stream.of(
+                of(older, new Host(Server.WELL, Agent.AWAY), Wish.NONE_FOR_LONG),
+                of(older, new Host(Server.BACK, Agent.LOCKED_OUT), Wish.NONE_FOR_LONG),
+                of(new Host(Server.DOWN_AND_EMPTY, Agent.WELL), new Host(Server.HUNG, Agent.WELL), Wish.RELEASE));
+    }
+
+    private static Case of(Host primary, Host replica, Wish wish) {
+        return new Case(new TroubledShard(primary, replica, false), wish, true);
+    }
+
+    @ParameterizedTest
+    @MethodSource({"thoseThatHaveLostKeys", "sample"})
+    void noKeyIsLost(Case given) {
+        writeBeyondABackup();
+        given.shard().strike(cluster, primary, replica);
+        run(3000);
+
+        requestOf(given.wish()).ifPresent(cluster::request);
+        run(given.wish() == Wish.NONE_FOR_LONG ? Latecomers.STARTING_MILLIS : 2000);
+        heal(given.shard(), given.primaryHealsFirst());
+        run(4000);
+        heal(given.shard(), !given.primaryHealsFirst());
+        run(2000);
+        chooseTheReplicaIfAsked();
+
+        assertThat(cluster.runUntil(() -> hasMovedWithoutKeys() || servesAllKeys(), 20_000))
+                .as(
+                        "%s: %s",
+                        given, cluster.leader().loop().overview(cluster.now()).text())
+                .isTrue();
+        assertThat(hasMovedWithoutKeys()).isFalse();
+    }
+
+    private void writeBeyondABackup() {
+        cluster.run(1000);
+        for (FakeAgent agent : List.of(primary, replica)) {
+            agent.node().disk.save(agent.node());
+            agent.node().disk.backUp(agent.node());
+        }
+        cluster.write(ID, 50);
+        cluster.run(2000);
+        keys = primary.node().keys();
+    }
+
+    private Optional<Request<?>> requestOf(Wish wish) {
+        return switch (wish) {
+            case NONE_FOR_LONG -> Optional.empty();
+            case REMOVE_REPLICA -> Optional.of(request(OperationKind.REMOVE_REPLICA, "", replica.name()));
+            case FORGET -> Optional.of(request(OperationKind.FORGET_NODE, "", replica.name()));
+            case ADD_REPLICA ->
+                Optional.of(
+                        request(OperationKind.ADD_REPLICA, ID, spare(cluster).name()));
+            case MOVE -> Optional.of(request(OperationKind.MOVE, "s2"));
+            case RELEASE -> Optional.of(new CustodyRequest(CustodyWish.RELEASE, false));
+            case SWITCHOVER -> Optional.of(new PromotionRequest(ElectionKind.SWITCHOVER, ID, Optional.empty(), 5000));
+            case DRAIN -> Optional.of(new MaintenanceRequest.Drain(primary.name(), 5000, false));
+        };
+    }
+
+    private void heal(TroubledShard shard, boolean ofPrimary) {
+        (ofPrimary ? shard.primary() : shard.replica()).heal(cluster, ofPrimary ? primary : replica);
+    }
+
+    /** A primary that has served for long may have writes of its own. */
+    private void chooseTheReplicaIfAsked() {
+        if (cluster.leader().loop().overview(cluster.now()).text().contains("neither copies the other")) {
+            cluster.request(new PromotionRequest(ElectionKind.FAILOVER, ID, Optional.empty(), 5000));
+        }
+    }
+
+    private void run(long millis) {
+        assertThat(cluster.runUntil(this::hasMovedWithoutKeys, millis))
+                .as("slots have left a primary that lacks keys")
+                .isFalse();
+    }
+
+    /** A simulated node counts its keys without regard to their slots. */
+    private boolean hasMovedWithoutKeys() {
+        return !cluster.shard(ID).slots().equals(slots)
+                && cluster.primaryOf(ID).node().keys() < keys;
+    }
+
+    private boolean servesAllKeys() {
+        FakeAgent serving = cluster.primaryOf(ID);
+        return serving.node().keys() == keys && cluster.acceptsWrites(serving);
+    }
+}
