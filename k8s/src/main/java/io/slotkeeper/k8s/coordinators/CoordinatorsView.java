@@ -25,10 +25,11 @@ public record CoordinatorsView(
         List<Node> nodes,
         List<Operation> operations) {
     /** Diagnoses under which a replica may hold what its primary does not. */
-    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD");
+    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD|COPY_POSTPONED");
 
-    /** The same but for a primary that is merely full. */
-    private static final Pattern DOUBTS_OF_DATA = Pattern.compile("(?!PRIMARY_REFUSES_WRITES)(?:" + DOUBTS + ")");
+    /** The same but for a primary that is merely full, or serves until a replica is back. */
+    private static final Pattern DOUBTS_OF_DATA =
+            Pattern.compile("(?!PRIMARY_REFUSES_WRITES|COPY_POSTPONED)(?:" + DOUBTS + ")");
 
     public CoordinatorsView {
         shards = List.copyOf(shards);
@@ -63,9 +64,17 @@ public record CoordinatorsView(
      * @param primary whether the map names it as primary
      * @param up the server answers and its agent reports
      * @param linkUp replica: it is connected to its primary
-     * @param keys that it held when it last answered; 0 when it never has
+     * @param keys that it held when it last answered; 0 when it never has; or {@link #UNCOUNTED}
      */
     public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
+        /** It has answered once, or reads its data, and the leader does not know what it holds. */
+        public static final long UNCOUNTED = -1;
+
+        /** It holds such keys as {@link #holdsStrayKeys} means, or nobody can tell. */
+        public boolean mayHoldStrayKeys() {
+            return holdsStrayKeys() || (shard.isEmpty() && keys == UNCOUNTED);
+        }
+
         /** It holds keys that are no shard's, and no copy of a primary's; a server that is down has them on its volume. */
         public boolean holdsStrayKeys() {
             return shard.isEmpty() && !linkUp && keys > 0;

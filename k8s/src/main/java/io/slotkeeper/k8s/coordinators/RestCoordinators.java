@@ -197,6 +197,7 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     private static Node node(JsonNode json) {
+        boolean hasRun = json.hasNonNull("id") || json.path("process").asText().equals("loading");
         return new Node(
                 json.path("agent").asText(),
                 text(json, "shard"),
@@ -204,7 +205,7 @@ public final class RestCoordinators implements CoordinatorApi {
                 json.path("process").asText().equals("up")
                         && json.path("agentAlive").asBoolean(),
                 json.path("linkUp").asBoolean(),
-                json.path("keys").asLong());
+                json.path("keys").asLong(hasRun ? Node.UNCOUNTED : 0));
     }
 
     private static Optional<String> text(JsonNode json, String field) {

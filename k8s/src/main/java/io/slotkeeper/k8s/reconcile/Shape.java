@@ -41,7 +41,10 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
         if (!unformed && !mayShrink()) {
             redisSets.forEach(set -> pods.merge(number(set), set.getSpec().getReplicas(), Math::max));
         }
-        view.ifPresent(known -> needed(known).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
+        Map<Integer, Integer> present = new TreeMap<>();
+        redisSets.forEach(set -> present.put(number(set), set.getSpec().getReplicas()));
+        view.ifPresent(
+                known -> needed(known, present).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
         return pods;
     }
 
@@ -55,16 +58,21 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
                 .isPresent();
     }
 
-    /** Pods that must stay since they are in a shard or hold keys that none has, and those of lower ordinals with them. */
-    private Map<Integer, Integer> needed(CoordinatorsView known) {
+    /** Pods that must stay since they are in a shard or hold keys that none has, and those of lower ordinals with them. A doubt keeps a pod, and brings none back. */
+    private Map<Integer, Integer> needed(CoordinatorsView known, Map<Integer, Integer> present) {
         Pattern pod = Pattern.compile(Pattern.quote(names.cluster()) + "-shard-([0-9]{1,4})-([0-9]{1,4})");
         Map<Integer, Integer> needed = new TreeMap<>();
-        known.nodes().stream()
-                .filter(node -> node.shard().isPresent() || node.holdsStrayKeys())
-                .map(node -> pod.matcher(node.agent()))
-                .filter(Matcher::matches)
-                .forEach(name ->
-                        needed.merge(Integer.parseInt(name.group(1)), 1 + Integer.parseInt(name.group(2)), Math::max));
+        for (CoordinatorsView.Node node : known.nodes()) {
+            Matcher name = pod.matcher(node.agent());
+            if (name.matches()) {
+                int set = Integer.parseInt(name.group(1));
+                int ordinal = Integer.parseInt(name.group(2));
+                boolean there = ordinal < present.getOrDefault(set, 0);
+                if (node.shard().isPresent() || (there ? node.mayHoldStrayKeys() : node.holdsStrayKeys())) {
+                    needed.merge(set, 1 + ordinal, Math::max);
+                }
+            }
+        }
         return needed;
     }
 

@@ -173,14 +173,17 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .flatMap(set ->
                         set.pods().stream().filter(pod -> set.number() >= shards || pod.ordinal() >= podsPerShard))
                 .flatMap(pod -> view.node(pod.name()).stream())
-                .filter(Node::holdsStrayKeys)
+                .filter(Node::mayHoldStrayKeys)
                 .findFirst()
-                .map(
-                        node -> Scale.blocked(
-                                "KeysInNoShard",
-                                node.agent()
-                                        + " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
-                                        + " them, run FLUSHALL there, or CLUSTER RESET on a replica, or delete the volume claim and the pod"));
+                .map(node -> Scale.blocked("KeysInNoShard", node.agent() + whyItStays(node)));
+    }
+
+    private static String whyItStays(Node node) {
+        return node.holdsStrayKeys()
+                ? " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
+                        + " them, run FLUSHALL there, or CLUSTER RESET on a replica, or delete the volume claim and the pod"
+                : " is in no shard and may hold keys, so it stays until it answers; if nobody needs them, delete the volume claim"
+                        + " and the pod, or run slotkeeper forget " + node.agent();
     }
 
     private Scale handOver(Node primary, List<String> leaving) {

@@ -21,7 +21,7 @@ class RestCoordinatorsTest {
              "phase":"degraded","text":"Shard s1 has lost a replica.",
              "nodes":[
               {"agent":"demo-shard-0-0","shard":"s1","role":"primary","process":"up","agentAlive":true,"linkUp":null},
-              {"agent":"demo-shard-0-1","shard":"s1","role":"replica","process":"up","agentAlive":true,"linkUp":false},
+              {"id":"1f","keys":null,"agent":"demo-shard-0-1","shard":"s1","role":"replica","process":"up","agentAlive":true,"linkUp":false},
               {"agent":"demo-shard-1-0","keys":17,"shard":null,"role":"spare","process":"gone","agentAlive":true,"linkUp":null}],
              "shards":[{"id":"s1","state":"active","slotCount":16384,
               "findings":[{"code":"REPLICA_DOWN","text":"demo-shard-0-1 is down."}]}]}""";
@@ -68,6 +68,9 @@ class RestCoordinatorsTest {
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-0", true, true),
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-1", false, false));
+        assertThat(view.nodesOf("s1"))
+                .extracting(CoordinatorsView.Node::keys)
+                .containsExactly(0L, CoordinatorsView.Node.UNCOUNTED);
         assertThat(view.node("demo-shard-1-0"))
                 .hasValue(new CoordinatorsView.Node("demo-shard-1-0", Optional.empty(), false, false, false, 17));
         assertThat(view.operations())

@@ -2,6 +2,8 @@ package io.slotkeeper.k8s.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShapeTest {
     /** Without a map, as when a cluster is made again of the volumes of its Redis pods alone. */
@@ -36,6 +39,26 @@ class ShapeTest {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, map, "", shards, List.of(node), List.of());
 
         assertThat(Shape.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(), Optional.of(view), map))
+                .isEqualTo(Map.of(0, pods));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPodWhoseKeysAreNotKnownIsNeitherDeletedNorMadeAgain(int pods) {
+        RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
+        List<Shard> shards = List.of(new Shard("s1", "active", 16_384, List.of()));
+        Node node = new Node("demo-shard-0-1", Optional.empty(), false, false, false, Node.UNCOUNTED);
+        CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, List.of(node), List.of());
+        StatefulSet set = new StatefulSetBuilder()
+                .withNewMetadata()
+                .addToLabels(ResourceNames.SHARD_SET, "0")
+                .endMetadata()
+                .withNewSpec()
+                .withReplicas(pods)
+                .endSpec()
+                .build();
+
+        assertThat(Shape.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(set), Optional.of(view), true))
                 .isEqualTo(Map.of(0, pods));
     }
 }

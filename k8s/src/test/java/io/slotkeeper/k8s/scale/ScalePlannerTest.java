@@ -24,6 +24,7 @@ class ScalePlannerTest {
         "active, false, ,                        ShardNotSafe",
         "active, true,  PRIMARY_RESTARTED_EMPTY, ShardNotSafe",
         "active, true,  COPY_WITHHELD,           ShardNotSafe",
+        "active, true,  COPY_POSTPONED,          ShardNotSafe",
         "lost,   true,  ,                        ShardNotSafe"
     })
     void aReplicaThatIsDownLeavesOnlyWhileItsPrimaryServes(
