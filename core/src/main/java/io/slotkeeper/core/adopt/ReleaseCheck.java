@@ -31,8 +31,9 @@ final class ReleaseCheck {
                 .map(NodeSight::name)
                 .toList();
         if (!silent.isEmpty()) {
-            return List.of("the agents of " + String.join(", ", silent)
-                    + " are silent, so their nodes cannot get their settings back; start them again");
+            return List.of(
+                    "the agents of " + String.join(", ", silent)
+                            + " are silent or elsewhere, so their nodes cannot get their settings back; start them again, beside their nodes");
         }
         return shards.stream().flatMap(ReleaseCheck::risks).toList();
     }

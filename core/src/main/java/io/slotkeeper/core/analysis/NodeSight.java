@@ -122,12 +122,9 @@ public record NodeSight(
         return !agentAlive && !agentLost;
     }
 
-    /** Its process runs, for all that is known, and nobody can ask what it holds. */
+    /** Its process runs, for all that is known, and nobody can ask what it holds. One that loads seems busy or hung now and then. */
     public boolean runsUnasked() {
-        return isUnheard()
-                || isUnusable()
-                || (agentLost && !isDead())
-                || isIn(ProcessState.LOADING, ProcessState.SILENT, ProcessState.BUSY);
+        return !isUp() && !isDead();
     }
 
     /** It is gone because its agent has killed it, and said so. */

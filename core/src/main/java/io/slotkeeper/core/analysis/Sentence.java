@@ -57,7 +57,7 @@ final class Sentence {
     static String copyPostponed(ShardView view) {
         return "Primary " + view.primary().name() + " has restarted and feeds no replica yet: "
                 + names(view, replica -> !replica.isUp())
-                + " may hold what it lacks. Bring that node and its agent back, or stop it and take it out with `slotkeeper remove-replica`.";
+                + " may hold what it lacks. Let it load, bring it and its agent back, or stop it and take it out with `slotkeeper remove-replica`.";
     }
 
     /** What is known of the cause, and else what it mostly is. */
@@ -133,8 +133,10 @@ final class Sentence {
         }
         view.nodes()
                 .filter(NodeSight::abandoned)
-                .forEach(node -> causes.add("The agent of " + node.name()
-                        + " is beside it no more; nobody guards it. Stop it if it runs, or give it its agent back."));
+                .forEach(
+                        node -> causes.add(
+                                "The agent of " + node.name()
+                                        + " is beside it no more; nobody guards it. Start it where its agent is, and stop it if it runs elsewhere."));
         return String.join(" ", causes)
                 + view.replicas().stream()
                         .filter(replica ->

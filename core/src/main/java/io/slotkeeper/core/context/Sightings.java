@@ -31,16 +31,18 @@ final class Sightings {
     private static final long STRANGER_AFTER_MILLIS = 5000;
 
     private final Map<NodeId, Probe> probes = new HashMap<>();
-    private final Map<NodeId, Sighting> sightings = new HashMap<>();
+    private final Map<Direction, Sighting> sightings = new HashMap<>();
+
+    private record Direction(NodeId from, NodeId to) {}
 
     private record Probe(Presence found, long atNanos) {}
 
     /**
-     * What a replica's agent found when it was asked to look at another node.
+     * What an agent found when it was asked to look at another node.
      *
      * @param apartSince since when its own node has had no connection to that one although somebody answers there
      */
-    private record Sighting(NodeId of, Presence found, long atNanos, OptionalLong apartSince) {
+    private record Sighting(Presence found, long atNanos, OptionalLong apartSince) {
         boolean isRecent(Moment now) {
             return now.millisSince(atNanos) <= COUNTS_FOR_MILLIS;
         }
@@ -65,18 +67,17 @@ final class Sightings {
         boolean apart = found == Presence.SOMEBODY
                 && view.filter(v -> !v.linkUp() && v.looseEnds().lostPeers().contains(to))
                         .isPresent();
-        OptionalLong before = Optional.ofNullable(sightings.get(from))
-                .filter(last -> last.of.equals(to))
+        OptionalLong before = Optional.ofNullable(sightings.get(new Direction(from, to)))
                 .map(Sighting::apartSince)
                 .orElse(OptionalLong.empty());
         OptionalLong since = apart ? OptionalLong.of(before.orElse(now.nanos())) : OptionalLong.empty();
-        sightings.put(from, new Sighting(to, found, now.nanos(), since));
+        sightings.put(new Direction(from, to), new Sighting(found, now.nanos(), since));
     }
 
     /** Whether an agent found a node when it was asked; absent while that is not known. */
     Optional<Boolean> sees(NodeId from, NodeId to, Moment now) {
-        return Optional.ofNullable(sightings.get(from))
-                .filter(sighting -> sighting.of.equals(to) && sighting.isRecent(now))
+        return Optional.ofNullable(sightings.get(new Direction(from, to)))
+                .filter(sighting -> sighting.isRecent(now))
                 .map(sighting -> sighting.isThere(now));
     }
 
@@ -103,8 +104,8 @@ final class Sightings {
     private boolean isTakenForIt(NodeId node, SlotMap map, Moment now) {
         List<Sighting> others = map.shardOf(node).stream()
                 .flatMap(Shard::nodes)
-                .flatMap(from -> Optional.ofNullable(sightings.get(from.id())).stream())
-                .filter(sighting -> sighting.of.equals(node) && sighting.isRecent(now))
+                .flatMap(from -> Optional.ofNullable(sightings.get(new Direction(from.id(), node))).stream())
+                .filter(sighting -> sighting.isRecent(now))
                 .filter(sighting -> sighting.found != Presence.NOBODY)
                 .toList();
         return others.isEmpty() || others.stream().anyMatch(sighting -> sighting.isThere(now));

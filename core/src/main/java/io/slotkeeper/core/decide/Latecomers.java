@@ -3,7 +3,6 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
 /**
@@ -12,7 +11,7 @@ import java.util.Optional;
  * <pre>
  * the candidate                        waits for a replica that
  * is not known to have every write     a new leader has yet to hear
- * holds what it has read from disk     reads its own data; or is down, in the primary's first minute
+ * holds what it has read from disk     runs and cannot be asked; or is down, in the primary's first minute
  * </pre>
  */
 public final class Latecomers {
@@ -35,9 +34,7 @@ public final class Latecomers {
         if (candidate.view().filter(NodeView::synced).isPresent()) {
             return other.isUnheard() && view.lagBytes(candidate) != 0;
         }
-        return other.isUnheard()
-                || other.isIn(ProcessState.LOADING)
-                || (!other.isSupplanted() && hasJustStarted(view.primary()));
+        return other.runsUnasked() || (!other.isSupplanted() && hasJustStarted(view.primary()));
     }
 
     private static boolean hasJustStarted(NodeSight primary) {

@@ -25,9 +25,7 @@ public final class LastCopies {
     }
 
     private static boolean mayHoldKeys(NodeSight node) {
-        return node.isUpAs(NodeRole.REPLICA)
-                ? node.view().orElseThrow().keys() > 0
-                : node.runsUnasked() || node.isIn(ProcessState.HUNG);
+        return node.isUpAs(NodeRole.REPLICA) ? node.view().orElseThrow().keys() > 0 : node.runsUnasked();
     }
 
     private static boolean isAtRisk(ShardView view, NodeSight leaving) {

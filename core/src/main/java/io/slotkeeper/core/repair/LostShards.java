@@ -2,8 +2,8 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.context.NodeSearch;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -137,7 +137,7 @@ public final class LostShards {
     /** Whether a replica whose agent is silent still holds the data matters when the primary may have lost it. */
     private void probeSilent(ShardView view) {
         boolean sound = view.primary().isUp()
-                && view.primary().view().filter(NodeView::isUnproven).isEmpty();
+                && view.primary().view().filter(NodeView::syncHeld).isEmpty();
         if (sound || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
             probedNanos.remove(view.shard().id());
             return;
@@ -147,7 +147,7 @@ public final class LostShards {
             probedNanos.put(view.shard().id(), context.now().nanos());
             view.replicas().stream()
                     .filter(NodeSight::agentLost)
-                    .forEach(replica -> context.emit(new Effect.Probe(replica.node())));
+                    .forEach(replica -> NodeSearch.begin(context, view, replica));
         }
     }
 

@@ -62,7 +62,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
     }
 
-    /** A replica may have more than a primary that was quicker to start. One that is down or hangs may never come, and is not waited for long. */
+    /** A replica may have more than a primary that was quicker to start. One that is down may never come, and is not waited for long. */
     boolean mayComeUp(NodeSight replica) {
         return !replica.isUp()
                 && (replica.runsUnasked() || !isKnownFor(Latecomers.STARTING_MILLIS))

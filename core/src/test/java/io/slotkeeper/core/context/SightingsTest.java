@@ -45,6 +45,14 @@ class SightingsTest {
         assertThat(isReachable(at(0))).contains(false);
     }
 
+    @Test
+    void anAgentLooksForSeveralNodesAtOnce() {
+        sightings.looked(REPLICA, PRIMARY, Presence.ANOTHER, Optional.of(linked()), at(0));
+        sightings.looked(REPLICA, Samples.id(3), Presence.ITSELF, Optional.of(linked()), at(0));
+        assertThat(sightings.sees(REPLICA, PRIMARY, at(0))).contains(false);
+        assertThat(sightings.sees(REPLICA, Samples.id(3), at(0))).contains(true);
+    }
+
     /** It wants a password that nobody knows: then the cluster's own connections tell. */
     @Test
     void whoHasNoConnectionToItsReplicasForLongIsNotTheNode() {

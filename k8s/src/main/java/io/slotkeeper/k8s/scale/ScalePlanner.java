@@ -163,8 +163,9 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .findFirst()
                 .map(node -> Scale.blocked(
                         "ShardNotSafe",
-                        "the primary of shard " + node.shard().orElseThrow() + " is not known to serve, so "
-                                + node.agent() + " may hold the only copy, and stays: see slotkeeper status"));
+                        "the primary of shard " + node.shard().orElseThrow()
+                                + " is not known to serve all its data, so " + node.agent()
+                                + " may hold the only copy, and stays: see slotkeeper status"));
     }
 
     /** Rule 6. */

@@ -60,8 +60,7 @@ class RequestsInTroubleTest {
             boolean unfenced = first.server() == Server.HUNG && first.agent() == Agent.AWAY;
             boolean givenUp =
                     switch (wish) {
-                        case NONE_FOR_LONG -> second.seemsDown() || second.server() == Server.HUNG;
-                        case REMOVE_REPLICA, FORGET -> second.seemsDown();
+                        case NONE_FOR_LONG, REMOVE_REPLICA, FORGET -> second.seemsDown();
                         case RELEASE -> first.seemsDown() && second.seemsDown();
                         default -> false;
                     };

@@ -1,0 +1,39 @@
+package io.slotkeeper.core.decide;
+
+import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.gone;
+import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.silent;
+import static io.slotkeeper.core.analysis.Views.view;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.protocol.ProcessState;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Replica 2 has started from its disk, and the primary's first minute is over. */
+class LatecomersTest {
+    private final NodeSight candidate = sight(2, ProcessState.UP, following(2, 1, false, false));
+
+    /** A server that reads a big key, or waits for its disk, does not even say that it loads. */
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "LOADING", "SILENT", "BUSY", "HUNG"})
+    void oneThatMayBeLoadingIsWaitedFor(ProcessState state) {
+        assertThat(objectionBeside(sight(3, state, view(3)))).contains(SkipReason.REPLICA_AWAITED);
+    }
+
+    @Test
+    void onlyOneThatIsDeadIsNot() {
+        assertThat(objectionBeside(silent(3, true))).contains(SkipReason.REPLICA_AWAITED);
+        assertThat(objectionBeside(silent(3, false))).isEmpty();
+        assertThat(objectionBeside(gone(3))).isEmpty();
+    }
+
+    private Optional<SkipReason> objectionBeside(NodeSight other) {
+        return Latecomers.objection(shard(gone(1), candidate, other), candidate);
+    }
+}
