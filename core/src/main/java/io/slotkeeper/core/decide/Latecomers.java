@@ -11,7 +11,7 @@ import java.util.Optional;
  * <pre>
  * the candidate                        waits for a replica that
  * is not known to have every write     a new leader has yet to hear
- * holds what it has read from disk     runs and cannot be asked; or is down, in the primary's first minute
+ * holds what it has read from disk     runs and has not told what it holds; or is down, in the primary's first minute
  * </pre>
  */
 public final class Latecomers {
@@ -23,7 +23,7 @@ public final class Latecomers {
     /** Why the best of the replicas that are up is not promoted yet. */
     static Optional<SkipReason> objection(ShardView view, NodeSight candidate) {
         for (NodeSight other : view.replicas()) {
-            if (!other.isUp() && isAwaited(view, candidate, other)) {
+            if (!other.id().equals(candidate.id()) && isAwaited(view, candidate, other)) {
                 return Optional.of(SkipReason.REPLICA_AWAITED);
             }
         }
@@ -33,6 +33,10 @@ public final class Latecomers {
     private static boolean isAwaited(ShardView view, NodeSight candidate, NodeSight other) {
         if (candidate.view().filter(NodeView::synced).isPresent()) {
             return other.isUnheard() && view.lagBytes(candidate) != 0;
+        }
+        if (other.isUp()) {
+            // Its first report comes before its lineage, without which it ranks last.
+            return other.dataAwaited();
         }
         return other.runsUnasked() || (!other.isSupplanted() && hasJustStarted(view.primary()));
     }

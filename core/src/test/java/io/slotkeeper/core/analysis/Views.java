@@ -117,7 +117,7 @@ public final class Views {
     }
 
     /** The same, and its agent is about to tell of its data. */
-    static NodeSight awaited(NodeSight s) {
+    public static NodeSight awaited(NodeSight s) {
         return new NodeSight(
                 s.node(),
                 s.report(),

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.decide;
 
+import static io.slotkeeper.core.analysis.Views.awaited;
 import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.gone;
 import static io.slotkeeper.core.analysis.Views.shard;
@@ -27,7 +28,15 @@ class LatecomersTest {
     }
 
     @Test
-    void onlyOneThatIsDeadIsNot() {
+    void oneThatHasLoadedIsWaitedForUntilItHasToldOfItsData() {
+        NodeSight loaded = sight(3, ProcessState.UP, following(3, 1, false, false));
+
+        assertThat(objectionBeside(awaited(loaded))).contains(SkipReason.REPLICA_AWAITED);
+        assertThat(objectionBeside(loaded)).isEmpty();
+    }
+
+    @Test
+    void oneThatIsDeadIsNot() {
         assertThat(objectionBeside(silent(3, true))).contains(SkipReason.REPLICA_AWAITED);
         assertThat(objectionBeside(silent(3, false))).isEmpty();
         assertThat(objectionBeside(gone(3))).isEmpty();
