@@ -77,7 +77,7 @@ class AdaptersIT extends AdaptersAtAShard {
                     () -> slots.map().nodes().count() == 1);
             coordinator.skipTo(inMap(primary));
 
-            Await.until(SOON, () -> "the end of its pool", left::isClosed);
+            Await.asserted(SOON, () -> assertThat(left.isClosed()).isTrue());
             assertThatThrownBy(left::getResource).isInstanceOf(JedisConnectionException.class);
             assertThat(staying.isClosed()).isFalse();
 
