@@ -34,18 +34,16 @@ record ShardSafety(CoordinatorsView view) {
 
     /** Why a pod that is neither ready nor the primary has to stay; absent when it holds nothing that others lack. */
     Optional<String> whyNeeded(Pod pod) {
-        return view.node(pod.name())
-                .flatMap(
-                        node -> keysInNoShard(node)
-                                .or(
-                                        () -> shardOf(node)
-                                                .filter(shard -> !view.hasSoundPrimary(shard.id()))
-                                                .findFirst()
-                                                .map(
-                                                        shard -> "the primary of shard " + shard.id()
-                                                                + " is not known to serve all its data, so "
-                                                                + pod.name()
-                                                                + " may hold the only copy: see slotkeeper status, and delete the pod if it does not, or has it on its volume")));
+        return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
+                .filter(shard -> !view.hasSoundPrimary(shard.id()))
+                .findFirst()
+                .map(shard -> onlyCopy(shard, pod))));
+    }
+
+    private static String onlyCopy(Shard shard, Pod pod) {
+        return "the primary of shard " + shard.id() + " is not known to serve all its data, so " + pod.name()
+                + " may hold the only copy: see slotkeeper status, and delete the pod if it does not,"
+                + " or has it on its volume";
     }
 
     /** As after coordinators were restored from a backup that is older than the node's shard. */
