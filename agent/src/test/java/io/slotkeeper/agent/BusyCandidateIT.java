@@ -10,6 +10,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.testkit.LongScript;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -92,8 +93,25 @@ class BusyCandidateIT {
         assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
     }
 
-    private void writeToAStoppedReplica(RedisBinary binary, int writes) {
-        acknowledged = writes;
+    /** Its refusals name no link, and must not pass for a link that is down. */
+    @Test
+    void oneThatRunsALongScriptIsSentNoTakeover() {
+        formPair(RedisBinary.find());
+        LongScript script = new LongScript(replica.address());
+        try (script) {
+            write(0, FEW_WRITES);
+            harness.done(0, new Order.Fence());
+            assertThat(harness.promoted(1, promotionOf("")).result()).isEqualTo(Result.UNKNOWN);
+        }
+
+        try (RedisProbe node = new RedisProbe(replica.address())) {
+            assertThat((String) node.command("INFO", "commandstats")).doesNotContain("cluster|failover");
+        }
+        harness.done(1, new Order.Report());
+        assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
+    }
+
+    private void formPair(RedisBinary binary) {
         harness = AgentHarness.of(binary, 2, options -> options.withPersistence(false));
         harness.formPair();
         primary = harness.redis.server(0);
@@ -102,11 +120,20 @@ class BusyCandidateIT {
         assertThat(harness.promoted(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
         // Nobody endorses a primary whose replica is stopped, so a late lease would fence it amid the writes.
         harness.lease = LeaseTiming.ofLease(10_000);
+    }
+
+    private void writeToAStoppedReplica(RedisBinary binary, int writes) {
+        formPair(binary);
+        write(0, 1);
+        harness.awaitView(1, view -> view.keys() == 1);
+        replica.sigstop();
+        write(1, writes);
+    }
+
+    private void write(int from, int to) {
+        acknowledged = to;
         try (RedisProbe node = new RedisProbe(primary.address())) {
-            node.command("SET", "k0", VALUE);
-            harness.awaitView(1, view -> view.keys() == 1);
-            replica.sigstop();
-            for (int i = 1; i < writes; i++) {
+            for (int i = from; i < to; i++) {
                 node.command("SET", "k" + i, VALUE);
             }
             // The server may answer a write before it passes it on, but not a command later.

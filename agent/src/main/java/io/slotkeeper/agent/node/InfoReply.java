@@ -84,6 +84,11 @@ public final class InfoReply {
         return text("role").equals("slave");
     }
 
+    /** INFO replication: the node has not refused the question. */
+    public boolean tellsRole() {
+        return has("role");
+    }
+
     /** INFO replication: what a primary has written, what a replica has received; in bytes. */
     public long offset() {
         return isPrimary() ? ownOffset() : number("slave_repl_offset", 0);
