@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -86,13 +87,7 @@ class LooseEndsIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             for (int slot : List.of(7, 8)) {
-                target.command("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", source.nodeId());
-                // On a busy machine the short node timeout of the formation may have taken the cluster down.
-                Awaitility.await().ignoreExceptions().until(() -> {
-                    target.command("ASKING");
-                    return target.command("SET", HashTags.forSlot(slot), "moved")
-                            .equals("OK");
-                });
+                importKey(target, slot, harness.id(0));
             }
             target.command("CLUSTER", "SETSLOT", "7", "STABLE");
             target.command("CONFIG", "SET", "maxmemory", "1");
@@ -109,6 +104,36 @@ class LooseEndsIT {
         }
     }
 
+    /** Which server hides keys must not hang on a right that users may have left out. */
+    @Test
+    void hiddenKeysAreCountedAndDeletedWithoutTheRightToCommand() {
+        RedisBinary hiding =
+                AgentHarness.serverOrSkip("Redis 8.4", server -> server.movesSlots() && !server.isValkey());
+        try (AgentHarness harness = formed(hiding);
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            target.command("ACL", "SETUSER", "default", "-command");
+            importKey(target, SLOT, harness.id(0));
+            target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
+
+            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isEqualTo(1);
+            Order purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 50);
+            Awaitility.await()
+                    .until(() ->
+                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
+            assertThat((String) target.command("INFO", "keyspace")).doesNotContain("db0");
+        }
+    }
+
+    /** Leaves the slot marked. */
+    private static void importKey(RedisProbe target, int slot, NodeId owner) {
+        target.command("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", owner.hex());
+        // On a busy machine the short node timeout of the formation may have taken the cluster down.
+        Awaitility.await().pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
+            target.command("ASKING");
+            return target.command("SET", HashTags.forSlot(slot), "moved").equals("OK");
+        });
+    }
+
     /** A node that keeps forgetting the slots' owner closes their marks as this test does, and Redis 8 hides their keys then. */
     @ParameterizedTest
     @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
@@ -117,16 +142,7 @@ class LooseEndsIT {
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             Order purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 50);
             for (int round = 0; round < PURGES; round++) {
-                target.command(
-                        "CLUSTER",
-                        "SETSLOT",
-                        "" + SLOT,
-                        "IMPORTING",
-                        harness.id(0).hex());
-                Awaitility.await().pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
-                    target.command("ASKING");
-                    return target.command("SET", "foo", "copy").equals("OK");
-                });
+                importKey(target, SLOT, harness.id(0));
                 CompletableFuture<CommandReply> reply = CompletableFuture.supplyAsync(() -> harness.order(1, purge));
                 while (!reply.isDone()) {
                     target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");

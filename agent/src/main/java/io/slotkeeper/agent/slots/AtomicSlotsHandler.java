@@ -71,8 +71,8 @@ public final class AtomicSlotsHandler {
         return knows(known, AS_SOURCE) || knows(known, AS_TARGET);
     }
 
-    /** Whether it does so as the target. Such a server shows no key of a slot that it neither owns nor imports. */
-    static boolean takesSlots(NodeReply known) {
+    /** Whether it does so as the target. */
+    private static boolean takesSlots(NodeReply known) {
         return knows(known, AS_TARGET);
     }
 

@@ -2,10 +2,13 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServerVersion;
+import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -22,6 +25,18 @@ final class HiddenKeys {
     private static final int STEPS = 3;
 
     private HiddenKeys() {}
+
+    /** Whether the node is such a server. Asked by a command that no agent works without, so that a missing right cannot pass for a no. */
+    static Future<Boolean> areHiddenBy(NodeCommands node) {
+        return new ServingNode(node).run(NodeRequests.INFO_SERVER).compose(reply -> {
+            if (reply.isError()) {
+                return Future.failedFuture(reply.error());
+            }
+            InfoReply server = InfoReply.parse(reply.text());
+            return Future.succeededFuture(!server.isValkey()
+                    && ServerVersion.parse(server.text("redis_version")).atLeast(8, 4));
+        });
+    }
 
     /** A reply for each slot, in no order: the number of its keys, or why they cannot be seen. */
     static Future<List<NodeReply>> count(NodeCommands node, SlotSet slots) {

@@ -75,8 +75,8 @@ final class KeyRestore {
     /** They get no mark, which Valkey could take for a reason to claim them. Where keys are hidden, a count says nothing. */
     private Future<SlotSet> withoutCopies() {
         int[] all = slots.stream().toArray();
-        return node.run(AtomicSlotsHandler.COMMAND)
-                .compose(known -> known.isError() || AtomicSlotsHandler.takesSlots(known)
+        return HiddenKeys.areHiddenBy(node)
+                .compose(hides -> hides
                         ? Future.succeededFuture(SlotSet.empty())
                         : node.run(SlotCommands.count(slots))
                                 .map(counts -> SlotSet.ofSlots(IntStream.range(0, all.length)

@@ -52,16 +52,16 @@ public final class OpenSlotsHandler {
     public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
         return new ServingNode(node)
                 .run(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
-                .compose(about -> count(order.slots(), AtomicSlotsHandler.takesSlots(about.get(0)))
-                        .compose(counts -> OtherDatabases.count(node, order.slots())
-                                .map(others -> counted(counts, others, about))));
+                .compose(about -> count(order.slots()).compose(counts -> OtherDatabases.count(node, order.slots())
+                        .map(others -> counted(counts, others, about))));
     }
 
-    private Future<List<NodeReply>> count(SlotSet slots, boolean hiding) {
+    private Future<List<NodeReply>> count(SlotSet slots) {
         if (slots.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        return hiding ? HiddenKeys.count(marks, slots) : node.run(SlotCommands.count(slots));
+        return HiddenKeys.areHiddenBy(node)
+                .compose(hides -> hides ? HiddenKeys.count(marks, slots) : node.run(SlotCommands.count(slots)));
     }
 
     private static Outcome counted(List<NodeReply> counts, OtherDatabases others, List<NodeReply> about) {

@@ -75,15 +75,18 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
 
     /** Nothing may be left, whatever was counted before. Where keys are hidden, a count says nothing unless the slots could be marked. */
     private Future<Outcome> look(SlotOrder.PurgeSlots order, Permit permit, long until) {
-        return node.run(AtomicSlotsHandler.COMMAND).compose(known -> {
-            boolean hides = AtomicSlotsHandler.takesSlots(known);
-            return (hides ? node.run(marks(order)) : Future.succeededFuture(List.<NodeReply>of()))
-                    .compose(shown -> refusal(shown.stream()
-                                    .filter(reply -> !reply.error().contains(OWN_SLOT)))
-                            .map(Future::succeededFuture)
-                            .orElseGet(() -> count(order.slots(), hides)
-                                    .compose(holding -> purge(order, permit, holding, until), Outcome::givenUp)));
-        });
+        return HiddenKeys.areHiddenBy(node).compose(hides -> show(order, hides)
+                .compose(refused -> refused.map(Future::succeededFuture).orElseGet(() -> count(order.slots(), hides)
+                        .compose(holding -> purge(order, permit, holding, until), Outcome::givenUp))));
+    }
+
+    /** Empty when the keys can be seen. */
+    private Future<Optional<Outcome>> show(SlotOrder.PurgeSlots order, boolean hides) {
+        return hides
+                ? node.run(marks(order))
+                        .map(marked -> refusal(
+                                marked.stream().filter(reply -> !reply.error().contains(OWN_SLOT))))
+                : Future.succeededFuture(Optional.empty());
     }
 
     private Future<List<Holding>> count(SlotSet slots, boolean hides) {
