@@ -3,11 +3,8 @@ package io.slotkeeper.core.codec;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,37 +15,41 @@ import java.util.function.BiConsumer;
  * length before them. The counterpart is {@link BinaryInput}. For one thread.
  */
 public final class BinaryOutput {
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-    private final DataOutputStream data = new DataOutputStream(bytes);
+    private byte[] bytes = new byte[128];
+    private int length;
 
-    /** One field of the encoding; lets the call sites ignore the checked exception that memory cannot throw. */
-    private interface Field {
-        void write() throws IOException;
+    /** Makes the encoding longer, and returns where the new bytes begin. */
+    private int extend(int more) {
+        int at = length;
+        length = Math.addExact(length, more);
+        if (length > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(length, 2 * bytes.length));
+        }
+        return at;
     }
 
-    private BinaryOutput put(Field field) {
-        try {
-            field.write();
-            return this;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private BinaryOutput putNumber(long value, int size) {
+        int at = extend(size);
+        for (int i = 0; i < size; i++) {
+            bytes[at + i] = (byte) (value >>> (Byte.SIZE * (size - 1 - i)));
         }
+        return this;
     }
 
     public BinaryOutput putByte(int value) {
-        return put(() -> data.writeByte(value));
+        return putNumber(value, Byte.BYTES);
     }
 
     public BinaryOutput putBoolean(boolean value) {
-        return put(() -> data.writeBoolean(value));
+        return putByte(value ? 1 : 0);
     }
 
     public BinaryOutput putInt(int value) {
-        return put(() -> data.writeInt(value));
+        return putNumber(value, Integer.BYTES);
     }
 
     public BinaryOutput putLong(long value) {
-        return put(() -> data.writeLong(value));
+        return putNumber(value, Long.BYTES);
     }
 
     public BinaryOutput putText(String value) {
@@ -57,7 +58,9 @@ public final class BinaryOutput {
 
     public BinaryOutput putBytes(byte[] value) {
         putInt(value.length);
-        return put(() -> data.write(value));
+        int at = extend(value.length);
+        System.arraycopy(value, 0, bytes, at, value.length);
+        return this;
     }
 
     public <T extends Enum<T>> BinaryOutput putEnum(T value) {
@@ -88,6 +91,6 @@ public final class BinaryOutput {
     }
 
     public byte[] toByteArray() {
-        return bytes.toByteArray();
+        return Arrays.copyOf(bytes, length);
     }
 }
