@@ -3,10 +3,10 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.bus.ReportSender;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.detect.ReportRhythm;
-import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class HeartbeatSender {
     private final Vertx vertx;
-    private final Lines lines;
+    private final ReportSender sender;
     private final NodeWatch node;
     private final Reporter reporter;
     private final Runnable counted;
@@ -43,7 +43,7 @@ final class HeartbeatSender {
             LeaseGuard guard,
             Runnable counted) {
         this.vertx = vertx;
-        this.lines = lines;
+        this.sender = new ReportSender(lines);
         this.node = node;
         this.reporter = reporter;
         this.reports = new ReportRhythm(heartbeatMillis);
@@ -93,7 +93,7 @@ final class HeartbeatSender {
         sent = Optional.of(node.state());
         AgentReport report = reporter.report();
         reports.reported(report);
-        lines.send(AddressNames.REPORTS, report.encode());
+        sender.send(report);
         counted.run();
     }
 }

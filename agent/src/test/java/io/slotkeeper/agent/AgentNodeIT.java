@@ -13,6 +13,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisBinary;
@@ -33,7 +34,10 @@ class AgentNodeIT {
         ClusterBus coordinator =
                 AgentHarness.get(HazelcastBus.start(busOptions("c1", BusMember.Role.COORDINATOR, seed, seed)));
         BlockingQueue<AgentReport> reports = new LinkedBlockingQueue<>();
-        coordinator.lines().hear(AddressNames.REPORTS, message -> reports.add(AgentReport.decode(message)));
+        coordinator.lines().hearSeries(AddressNames.REPORTS, () -> {
+            ReportReader reader = new ReportReader();
+            return message -> reports.add(reader.read(message));
+        });
         try (LocalRedisGroup redis = LocalRedisGroup.start(1)) {
             ClusterBus bus = AgentHarness.get(HazelcastBus.start(busOptions("a1", BusMember.Role.AGENT, port, seed)));
             AgentOptions options = AgentOptions.of(

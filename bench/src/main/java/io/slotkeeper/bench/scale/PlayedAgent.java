@@ -1,5 +1,6 @@
 package io.slotkeeper.bench.scale;
 
+import io.slotkeeper.bus.ReportSender;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -40,6 +41,7 @@ final class PlayedAgent {
     private final int node;
     private final AgentIdentity identity;
     private final Lines lines;
+    private final ReportSender reports;
     private final Listener listener;
     private Optional<LeaseGrant> lease = Optional.empty();
     private NodeView view;
@@ -60,6 +62,7 @@ final class PlayedAgent {
         this.node = node;
         this.identity = identity;
         this.lines = lines;
+        this.reports = new ReportSender(lines);
         this.listener = listener;
         this.beats = node;
         lines.hear(identity.leaseAddress(), message -> granted(LeaseGrant.decode(message)));
@@ -95,7 +98,7 @@ final class PlayedAgent {
     }
 
     void report() {
-        lines.send(AddressNames.REPORTS, look().encode());
+        reports.send(look());
     }
 
     private void tellOfTheSecond() {

@@ -69,15 +69,17 @@ final class Line {
         flush();
     }
 
-    /** Sends what may as well be lost, unless the other end does not even read what it got before. */
-    void writeOrDrop(byte[] encoded) {
-        if (!socket.writeQueueFull()) {
-            hasSpoken = true;
-            if (unsent.length() == 0) {
-                context.runOnContext(turn -> flush());
-            }
-            Framing.append(unsent, encoded);
+    /** Sends what may as well be lost, unless the other end does not even read what it got before. Returns whether it is sent. */
+    boolean writeOrDrop(byte[] encoded) {
+        if (socket.writeQueueFull()) {
+            return false;
         }
+        hasSpoken = true;
+        if (unsent.length() == 0) {
+            context.runOnContext(turn -> flush());
+        }
+        Framing.append(unsent, encoded);
+        return true;
     }
 
     private void flush() {

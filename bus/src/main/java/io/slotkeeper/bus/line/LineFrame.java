@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * GREETING  address: process id    body: format of the frames that follow
  * SERVES    address: served from now on
  * SERVES_NO address: served no more
- * MESSAGE   address, body
+ * MESSAGE   address, body          number: of its series, if it is of one
  * QUESTION  address, body          number: drawn by the asker
  * ANSWER    body                   number: of the question
  * FAILURE   body: text             number: of the question
@@ -35,7 +35,7 @@ final class LineFrame {
     /**
      * Wraps its parts.
      *
-     * @param number of a question and its answer, else 0
+     * @param number of a question and its answer, or of a series; else 0
      * @param address what it is for, may be empty
      */
     LineFrame(Kind kind, long number, String address, byte[] body) {

@@ -3,6 +3,7 @@ package io.slotkeeper.bus.line;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Messages between the processes of one cluster, over connections of their own. Every agent and every coordinator keeps one to
@@ -21,6 +22,14 @@ public interface Lines {
     Registration hear(String address, Consumer<byte[]> listener);
 
     /**
+     * As {@link #hear}, and lets the senders of a {@link Series} be brief. It lasts as long as the process, and is not to be called twice for an
+     * address.
+     *
+     * @param listeners makes one for each series and connection, whose first message is a whole one; and one for all other messages
+     */
+    void hearSeries(String address, Supplier<Consumer<byte[]>> listeners);
+
+    /**
      * Answers questions that are asked at an address.
      *
      * @param answers called on the caller's context; when its future fails, the asker gets the failure's message
@@ -29,6 +38,9 @@ public interface Lines {
 
     /** Sends a message to everybody who hears the address now, this process included. */
     void send(String address, byte[] message);
+
+    /** Begins a series of such messages. */
+    Series series(String address);
 
     /**
      * Asks one process that answers at the address.

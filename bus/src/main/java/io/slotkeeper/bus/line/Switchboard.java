@@ -14,11 +14,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +34,6 @@ import org.slf4j.LoggerFactory;
 final class Switchboard implements Lines {
     private static final Logger LOG = LoggerFactory.getLogger(Switchboard.class);
     private static final int LONGEST = 16 * 1024 * 1024;
-    private static final byte[] NO_ANSWER = {};
 
     private final Context context;
     private final String process;
@@ -41,12 +43,11 @@ final class Switchboard implements Lines {
     private final Map<String, List<Line>> routes = new HashMap<>();
 
     private final Map<String, Watcher> watchers = new HashMap<>();
+    private final IncomingSeries incoming = new IncomingSeries();
+    private final AtomicLong seriesBegun = new AtomicLong();
     private long lastNumber;
     /** That of the context, once it has run. */
     private volatile Thread thread;
-
-    /** What is served here at one address; nobody waits for what a listener of messages answers. */
-    private record Extension(Context context, Function<byte[], Future<byte[]>> answers) {}
 
     private record Watcher(Context context, Runnable arrived) {}
 
@@ -65,16 +66,27 @@ final class Switchboard implements Lines {
 
     @Override
     public Registration hear(String address, Consumer<byte[]> listener) {
-        return answer(address, message -> {
-            listener.accept(message);
-            return Future.succeededFuture(NO_ANSWER);
-        });
+        return register(address, Extension.listening(caller(), listener));
+    }
+
+    @Override
+    public void hearSeries(String address, Supplier<Consumer<byte[]>> listeners) {
+        Context caller = caller();
+        onContext(() -> incoming.hear(address, () -> Extension.listening(caller, listeners.get())));
+        hear(IncomingSeries.sign(address), nothing -> {});
+        hear(address, listeners.get());
     }
 
     @Override
     public Registration answer(String address, Function<byte[], Future<byte[]>> answers) {
-        Context caller = Vertx.currentContext();
-        Extension extension = new Extension(caller == null ? context : caller, answers);
+        return register(address, new Extension(caller(), answers));
+    }
+
+    private Context caller() {
+        return Objects.requireNonNullElse(Vertx.currentContext(), context);
+    }
+
+    private Registration register(String address, Extension extension) {
         onContext(() -> {
             extensions.put(address, extension);
             tellAll(LineFrame.about(Kind.SERVES, address));
@@ -88,9 +100,9 @@ final class Switchboard implements Lines {
 
     @Override
     public void watch(String address, Runnable arrived) {
-        Context caller = Vertx.currentContext();
+        Watcher watcher = new Watcher(caller(), arrived);
         onContext(() -> {
-            watchers.put(address, new Watcher(caller == null ? context : caller, arrived));
+            watchers.put(address, watcher);
             if (routes.containsKey(address)) {
                 arrived(address);
             }
@@ -113,16 +125,42 @@ final class Switchboard implements Lines {
     @Override
     public void send(String address, byte[] message) {
         onContext(() -> {
-            Extension here = extensions.get(address);
-            if (here != null) {
-                tell(here, message);
-            }
+            tellHere(address, () -> message);
             Collection<Line> there = reach(address);
             if (!there.isEmpty()) {
                 byte[] encoded = new LineFrame(Kind.MESSAGE, 0, address, message).encode();
                 there.forEach(line -> line.writeOrDrop(encoded));
             }
         });
+    }
+
+    private void tellHere(String address, Supplier<byte[]> message) {
+        Extension here = extensions.get(address);
+        if (here != null) {
+            here.tell(message.get());
+        }
+    }
+
+    @Override
+    public Series series(String address) {
+        OutgoingSeries outgoing = new OutgoingSeries(address, seriesBegun.incrementAndGet());
+        return new Series() {
+            @Override
+            public void send(byte[] whole) {
+                onContext(() -> {
+                    tellHere(address, () -> whole);
+                    outgoing.send(reach(address), whole);
+                });
+            }
+
+            @Override
+            public void repeat(byte[] brief, Supplier<byte[]> whole) {
+                onContext(() -> {
+                    tellHere(address, whole);
+                    outgoing.repeat(reach(address), brief, whole);
+                });
+            }
+        };
     }
 
     @Override
@@ -180,13 +218,6 @@ final class Switchboard implements Lines {
         Map<String, Line> newest = new LinkedHashMap<>();
         known.forEach(line -> newest.put(line.process(), line));
         return newest.values();
-    }
-
-    /** Nobody waits for an answer, so this context is not woken again. */
-    private static void tell(Extension extension, byte[] message) {
-        extension.context().runOnContext(v -> Future.succeededFuture(message)
-                .compose(extension.answers())
-                .onFailure(e -> LOG.error("A message could not be taken in", e)));
     }
 
     /** Runs what is served here on its own context, and completes on this one. */
@@ -256,7 +287,7 @@ final class Switchboard implements Lines {
             case MESSAGE -> {
                 Extension here = extensions.get(frame.address());
                 if (here != null) {
-                    tell(here, frame.body());
+                    incoming.listenerOf(line, frame).orElse(here).tell(frame.body());
                 }
             }
             case QUESTION -> question(line, frame);
@@ -293,6 +324,7 @@ final class Switchboard implements Lines {
 
     private void disconnected(Line line) {
         lines.remove(line);
+        incoming.closed(line);
         line.served().forEach(address -> removeRoute(address, line));
         line.closed();
     }

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -98,7 +99,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         ports.inbox().attach(context);
         leadership.serve();
         earshot.serve();
-        hear(AddressNames.REPORTS, message -> reported(AgentReport.decode(message)));
+        ports.lines().hearSeries(AddressNames.REPORTS, this::reportListener);
         hear(AddressNames.OUTSIDE, message -> step(new ControlEvent.OutsideTold(OutsideReport.decode(message))));
         hear(AddressNames.DATA, message -> step(new ControlEvent.DataTold(DataReport.decode(message))));
         hear(
@@ -110,13 +111,22 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     private void hear(String address, Consumer<byte[]> listener) {
-        ports.lines().hear(address, message -> {
+        ports.lines().hear(address, lenient(address, listener));
+    }
+
+    private Consumer<byte[]> reportListener() {
+        ReportReader reader = new ReportReader();
+        return lenient(AddressNames.REPORTS, message -> reported(reader.read(message)));
+    }
+
+    private static Consumer<byte[]> lenient(String address, Consumer<byte[]> listener) {
+        return message -> {
             try {
                 listener.accept(message);
             } catch (MalformedEncodingException e) {
                 LOG.warn("Ignored a message to {} that cannot be read: {}", address, e.getMessage());
             }
-        });
+        };
     }
 
     private void reported(AgentReport report) {
@@ -167,12 +177,20 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         }
         List<Effect> effects = loop.step(event, Clock.now());
         // What others wait for goes out before what only tells of it.
-        effects.stream().filter(ControlVerticle::isWaitedFor).forEach(this::perform);
+        perform(effects, true);
         frames.make(() -> publishChange(event));
         if (endsElection(event)) {
             frames.release();
         }
-        effects.stream().filter(effect -> !isWaitedFor(effect)).forEach(this::perform);
+        perform(effects, false);
+    }
+
+    private void perform(List<Effect> effects, boolean waitedFor) {
+        for (Effect effect : effects) {
+            if (isWaitedFor(effect) == waitedFor) {
+                perform(effect);
+            }
+        }
     }
 
     private static boolean endsElection(ControlEvent event) {

@@ -7,11 +7,11 @@ import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
@@ -98,7 +98,7 @@ public final class Rehearsal {
 
     private void report(int node, ProcessState process) {
         byte[] bytes = cluster.report(node, process, nanos).encode();
-        step(new ControlEvent.ReportReceived(AgentReport.decode(bytes)));
+        step(new ControlEvent.ReportReceived(new ReportReader().read(bytes)));
     }
 
     private void step(ControlEvent event) {

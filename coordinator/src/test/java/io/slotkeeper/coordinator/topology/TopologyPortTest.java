@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.record.OutsideAddressChanged;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -236,6 +238,16 @@ class TopologyPortTest {
         @Override
         public Registration hear(String address, Consumer<byte[]> listener) {
             return () -> {};
+        }
+
+        @Override
+        public void hearSeries(String address, Supplier<Consumer<byte[]>> listeners) {
+            // Nobody sends one.
+        }
+
+        @Override
+        public Series series(String address) {
+            throw new AssertionError("a topology port sends no series");
         }
 
         @Override

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /** Names of addresses, for messages between agents and coordinators, and of Hazelcast member attributes. */
 public final class AddressNames {
-    /** Agents publish their reports here; every coordinator listens. Body: {@link AgentReport#encode()}. */
+    /** Agents publish their reports here; every coordinator listens. Body: what a {@link ReportReader} reads. */
     public static final String REPORTS = "slotkeeper.internal.reports";
     /** Agents tell here where clients outside reach their nodes. Body: {@link OutsideReport#encode()}. */
     public static final String OUTSIDE = "slotkeeper.internal.outside";

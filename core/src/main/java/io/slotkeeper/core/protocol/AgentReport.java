@@ -56,8 +56,8 @@ public record AgentReport(
                 && silentMicros < NOTABLE_SILENCE_MICROS
                 && earlier.silentMicros < NOTABLE_SILENCE_MICROS
                 && problem == earlier.problem
-                && identity.equals(earlier.identity)
-                && guarding.equals(earlier.guarding)
+                && Objects.equals(identity, earlier.identity)
+                && Objects.equals(guarding, earlier.guarding)
                 && view.isPresent()
                 && earlier.view.isPresent()
                 && view.get().repeats(earlier.view.get());

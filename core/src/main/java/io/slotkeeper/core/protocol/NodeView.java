@@ -127,10 +127,34 @@ public record NodeView(
 
     /** Whether it says what an earlier view has said, but for how much was written. */
     public boolean repeats(NodeView earlier) {
-        return (keys == 0) == (earlier.keys == 0) && equals(earlier.withProgress(offset, keys));
+        return (keys == 0) == (earlier.keys == 0) && isAlikeButForProgress(earlier);
     }
 
-    private NodeView withProgress(long otherOffset, long otherKeys) {
+    /** Spelled out: this is asked for every heartbeat, and without the optimising compiler a record's own {@code equals} takes ten times as long. */
+    boolean isAlikeButForProgress(NodeView other) {
+        return Objects.equals(id, other.id)
+                && runId.equals(other.runId)
+                && serverVersion.equals(other.serverVersion)
+                && role == other.role
+                && primary.equals(other.primary)
+                && replicationId.equals(other.replicationId)
+                && linkUp == other.linkUp
+                && synced == other.synced
+                && configEpoch == other.configEpoch
+                && Objects.equals(slots, other.slots)
+                && viewDigest == other.viewDigest
+                && knownNodes == other.knownNodes
+                && Objects.equals(looseEnds, other.looseEnds)
+                && clusterOk == other.clusterOk
+                && fenced == other.fenced
+                && syncHeld == other.syncHeld
+                && configured == other.configured
+                && Objects.equals(config, other.config)
+                && Objects.equals(redundancy, other.redundancy)
+                && Objects.equals(resumed, other.resumed);
+    }
+
+    NodeView withProgress(long otherOffset, long otherKeys) {
         return new NodeView(
                 id,
                 runId,

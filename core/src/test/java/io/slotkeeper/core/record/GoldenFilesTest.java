@@ -17,6 +17,7 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.Spread;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Declared;
@@ -240,6 +241,11 @@ class GoldenFilesTest {
                         v -> ((OutsideReport) v).encode(),
                         OutsideReport::decode),
                 new Golden("AgentReport", report, v -> ((AgentReport) v).encode(), AgentReport::decode),
+                new Golden(
+                        "BriefReport",
+                        new BriefReport(10, 123_456_789, 250, 4711, 3),
+                        v -> ((BriefReport) v).encode(),
+                        BriefReport::decode),
                 new Golden(
                         "CommandReply",
                         new CommandReply(77, CommandReply.Result.FAILED, "no", -1, 250, Map.of("moved", 5L), report),

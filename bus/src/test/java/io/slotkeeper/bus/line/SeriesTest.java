@@ -1,0 +1,183 @@
+package io.slotkeeper.bus.line;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Over real connections. A whole message is a word, and its brief form is that word in brackets. */
+class SeriesTest {
+    private static final String ADDRESS = "reports";
+
+    private final List<Vertx> running = new ArrayList<>();
+    private final Set<SocketAddress> coordinators = new CopyOnWriteArraySet<>();
+    /** What each listener has heard. */
+    private final List<List<String>> listeners = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        running.forEach(vertx -> vertx.close().await());
+        assertThat(listeners).allSatisfy(SeriesTest::assertBriefOnlyAfterWhole);
+    }
+
+    private static void assertBriefOnlyAfterWhole(List<String> heard) {
+        String whole = "";
+        for (String message : heard) {
+            if (message.startsWith("(")) {
+                assertThat(message).isEqualTo(brief(whole));
+            } else {
+                whole = message;
+            }
+        }
+    }
+
+    @Test
+    void twoOnOneLineHaveAListenerEach() {
+        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
+        Lines agent = agent();
+        Map<String, Series> both = Map.of("one", agent.series(ADDRESS), "other", agent.series(ADDRESS));
+
+        both.forEach((word, series) -> repeatUntilHeardBriefly(series, word));
+        both.forEach((word, series) -> repeat(series, word));
+        both.forEach((word, series) -> {
+            series.send(bytes(word + " more"));
+            repeatUntilHeardBriefly(series, word + " more");
+        });
+
+        assertThat(listeners).noneMatch(heard -> heard.contains("one") && heard.contains("other"));
+    }
+
+    /** As a coordinator of the first release does. */
+    @Test
+    void whoHearsSingleMessagesGetsAllOfThemWhole() {
+        List<String> single = new CopyOnWriteArrayList<>();
+        coordinator(0).lines().hear(ADDRESS, message -> single.add(new String(message, UTF_8)));
+        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
+
+        repeatUntil(agent().series(ADDRESS), "up", () -> single.size() > 3 && isHeard(brief("up")));
+
+        assertThat(single).containsOnly("up");
+    }
+
+    /** As an agent of the first release sends them. */
+    @Test
+    void singleMessagesAreHeardToo() {
+        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
+        Lines agent = agent();
+
+        Awaitility.await().untilAsserted(() -> {
+            agent.send(ADDRESS, bytes("up"));
+            assertThat(listeners.get(0)).contains("up");
+        });
+    }
+
+    @Test
+    void aNewConnectionBeginsWithAWholeMessage() {
+        LineStation first = coordinator(0);
+        first.lines().hearSeries(ADDRESS, this::listener);
+        Series series = agent().series(ADDRESS);
+        repeatUntilHeardBriefly(series, "up");
+
+        first.vertx().close().await();
+        listeners.clear();
+        coordinator(coordinators.iterator().next().port()).lines().hearSeries(ADDRESS, this::listener);
+
+        repeatUntilHeardBriefly(series, "up");
+    }
+
+    @Test
+    void aWholeMessageThatWasDroppedIsSentAgain() {
+        LineStation slow = coordinator(0);
+        slow.lines().hearSeries(ADDRESS, this::listener);
+        Lines agent = agent();
+        Series series = agent.series(ADDRESS);
+        repeatUntilHeardBriefly(series, "up");
+
+        CompletableFuture<Void> reading = new CompletableFuture<>();
+        slow.lines().hear("ballast", message -> reading.join());
+        agent.answer("turn", Future::succeededFuture);
+        CompletableFuture<Void> served = new CompletableFuture<>();
+        agent.watch("ballast", () -> served.complete(null));
+        served.join();
+        try {
+            // More than the buffers of both ends take.
+            for (int i = 0; i < 64; i++) {
+                agent.send("ballast", new byte[1 << 20]);
+                agent.ask("turn", new byte[0], 10_000).await();
+            }
+            series.send(bytes("down"));
+            agent.ask("turn", new byte[0], 10_000).await();
+        } finally {
+            reading.complete(null);
+        }
+
+        repeatUntilHeardBriefly(series, "down");
+    }
+
+    private void repeatUntilHeardBriefly(Series series, String word) {
+        repeatUntil(series, word, () -> isHeard(brief(word)));
+    }
+
+    private static void repeatUntil(Series series, String word, BooleanSupplier done) {
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            repeat(series, word);
+            return done.getAsBoolean();
+        });
+    }
+
+    private static void repeat(Series series, String word) {
+        series.repeat(bytes(brief(word)), () -> bytes(word));
+    }
+
+    private boolean isHeard(String message) {
+        return listeners.stream().anyMatch(heard -> heard.contains(message));
+    }
+
+    private Consumer<byte[]> listener() {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        listeners.add(heard);
+        return message -> heard.add(new String(message, UTF_8));
+    }
+
+    private LineStation coordinator(int wish) {
+        LineStation station = station();
+        int port = station.listen("127.0.0.1", wish).await();
+        coordinators.add(SocketAddress.inetSocketAddress(port, "127.0.0.1"));
+        return station;
+    }
+
+    private Lines agent() {
+        LineStation station = station();
+        station.dial(() -> coordinators);
+        return station.lines();
+    }
+
+    private LineStation station() {
+        Vertx vertx = Vertx.vertx();
+        running.add(vertx);
+        return new LineStation(vertx);
+    }
+
+    private static String brief(String word) {
+        return "(" + word + ")";
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+}

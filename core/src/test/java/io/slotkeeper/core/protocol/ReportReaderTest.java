@@ -1,0 +1,63 @@
+package io.slotkeeper.core.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.fixture.Variations;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ReportReaderTest {
+    private static final NodeView VIEW = Samples.replicaView(2, 1);
+    private static final AgentReport FIRST = Samples.report(2, "i1", 9, ProcessState.UP, VIEW);
+
+    private final ReportReader reader = new ReportReader();
+
+    private static AgentReport later(long sequence) {
+        return Samples.report(2, "i1", sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, sequence));
+    }
+
+    private static byte[] briefly(long sequence) {
+        return BriefReport.of(later(sequence), later(sequence - 1))
+                .orElseThrow()
+                .encode();
+    }
+
+    @Test
+    void progressIsToldInAFewBytesAndNoneOfThemHasToArrive() {
+        assertThat(reader.read(FIRST.encode())).isEqualTo(FIRST);
+        assertThat(reader.read(briefly(10))).isEqualTo(later(10));
+        assertThat(reader.read(briefly(12))).isEqualTo(later(12));
+        assertThat(briefly(12)).hasSize(41).hasSizeLessThan(FIRST.encode().length / 8);
+    }
+
+    /** One for each component, however deep, and so also for those that are added one day. */
+    static Stream<Named<AgentReport>> changed() {
+        return Variations.of(FIRST);
+    }
+
+    @ParameterizedTest
+    @MethodSource("changed")
+    void nothingThatHasChangedIsLeftOut(AgentReport report) {
+        reader.read(FIRST.encode());
+        byte[] message = BriefReport.of(report, FIRST).map(BriefReport::encode).orElseGet(report::encode);
+
+        assertThat(reader.read(message)).isEqualTo(report).isNotEqualTo(FIRST);
+    }
+
+    @Test
+    void aReportThatCannotBeReadIsNotReplacedByAnOlderOne() {
+        byte[] whole = FIRST.encode();
+        reader.read(whole);
+        assertThatThrownBy(() -> reader.read(Arrays.copyOf(whole, whole.length - 1)))
+                .isInstanceOf(MalformedEncodingException.class);
+
+        assertThatThrownBy(() -> reader.read(briefly(10))).hasMessage("a brief report follows no whole one");
+    }
+}
