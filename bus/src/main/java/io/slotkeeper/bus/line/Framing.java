@@ -3,7 +3,8 @@ package io.slotkeeper.bus.line;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.parsetools.RecordParser;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Cuts a connection into messages: four bytes of length, big-endian, and as many bytes. */
 public final class Framing {
@@ -13,28 +14,7 @@ public final class Framing {
 
     /** Hears every message on the socket's context; closes the connection when a length is impossible or above the longest. */
     public static void read(NetSocket socket, int longest, Handler<byte[]> messages) {
-        RecordParser parser = RecordParser.newFixed(HEADER);
-        parser.handler(new Handler<>() {
-            private boolean inBody;
-
-            @Override
-            public void handle(Buffer part) {
-                if (inBody) {
-                    inBody = false;
-                    parser.fixedSizeMode(HEADER);
-                    messages.handle(part.getBytes());
-                    return;
-                }
-                int length = part.getInt(0);
-                if (length <= 0 || length > longest) {
-                    socket.close();
-                    return;
-                }
-                inBody = true;
-                parser.fixedSizeMode(length);
-            }
-        });
-        socket.handler(parser);
+        socket.handler(new Reader(socket, longest, messages));
     }
 
     /** Sends one message, in order with those before. */
@@ -45,5 +25,48 @@ public final class Framing {
     /** Adds one message to those that are to be sent together. */
     static Buffer append(Buffer messages, byte[] message) {
         return messages.appendInt(message.length).appendBytes(message);
+    }
+
+    /** Copies each byte once; a {@code RecordParser} would make two buffers of every message first. */
+    private static final class Reader implements Handler<Buffer> {
+        private final NetSocket socket;
+        private final int longest;
+        private final Handler<byte[]> messages;
+        /** The beginning of a message whose end has not come. */
+        private Buffer begun = Buffer.buffer();
+
+        private boolean refused;
+
+        Reader(NetSocket socket, int longest, Handler<byte[]> messages) {
+            this.socket = socket;
+            this.longest = longest;
+            this.messages = messages;
+        }
+
+        @Override
+        public void handle(Buffer arrived) {
+            if (refused) {
+                return;
+            }
+            Buffer all = begun.length() == 0 ? arrived : begun.appendBuffer(arrived);
+            List<byte[]> whole = new ArrayList<>();
+            int at = 0;
+            while (all.length() - at >= HEADER) {
+                int length = all.getInt(at);
+                refused = length <= 0 || length > longest;
+                if (refused || length > all.length() - at - HEADER) {
+                    break;
+                }
+                whole.add(all.getBytes(at + HEADER, at + HEADER + length));
+                at += HEADER + length;
+            }
+            if (at > 0 || begun.length() == 0) {
+                begun = all.getBuffer(at, all.length());
+            }
+            whole.forEach(messages::handle);
+            if (refused) {
+                socket.close();
+            }
+        }
     }
 }

@@ -1,0 +1,78 @@
+package io.slotkeeper.bus.line;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Over a real connection. */
+class FramingTest {
+    private static final int LONGEST = 200_000;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final NetClient client = vertx.createNetClient();
+    private final List<byte[]> heard = new CopyOnWriteArrayList<>();
+    private final Random random = new Random(1);
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 7, 1000})
+    void messagesArriveWholeHoweverTheyAreCut(int piece) {
+        List<byte[]> sent = IntStream.of(1, 2, 5, 60, 1, Math.min(LONGEST, 300 * piece), 9)
+                .mapToObj(this::message)
+                .toList();
+        Buffer all = Buffer.buffer();
+        sent.forEach(message -> Framing.append(all, message));
+
+        NetSocket socket = connect();
+        for (int at = 0; at < all.length(); at += piece) {
+            socket.write(all.getBuffer(at, Math.min(all.length(), at + piece))).await();
+        }
+
+        Awaitility.await().until(() -> heard.size() >= sent.size());
+        assertThat(heard).containsExactlyElementsOf(sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, LONGEST + 1})
+    void anImpossibleLengthEndsTheConnectionAfterWhatCameBefore(int length) {
+        byte[] good = message(3);
+        AtomicBoolean closed = new AtomicBoolean();
+        NetSocket socket = connect().closeHandler(v -> closed.set(true));
+
+        socket.write(Framing.append(Framing.append(Buffer.buffer(), good).appendInt(length), message(3)));
+
+        Awaitility.await().untilTrue(closed);
+        assertThat(heard).containsExactly(good);
+    }
+
+    private byte[] message(int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    private NetSocket connect() {
+        int port = vertx.createNetServer()
+                .connectHandler(socket -> Framing.read(socket, LONGEST, heard::add))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        return client.connect(port, "127.0.0.1").await();
+    }
+}
