@@ -2,11 +2,14 @@ package io.slotkeeper.core.adopt;
 
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeProblem;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,10 +60,11 @@ final class Arrivals {
     }
 
     private Stream<AgentReport> unregistered() {
+        Set<String> registered =
+                context.state().nodes().values().stream().map(Node::agent).collect(Collectors.toSet());
         return context.detector().sessions().stream()
                 .map(AgentSession::report)
                 .filter(report -> context.detector().isAlive(report.identity().name(), context.now()))
-                .filter(report ->
-                        context.state().nodeOfAgent(report.identity().name()).isEmpty());
+                .filter(report -> !registered.contains(report.identity().name()));
     }
 }

@@ -140,8 +140,7 @@ public record NodeSight(
         return isIn(ProcessState.UP)
                 && report.orElseThrow().view().isPresent()
                 && !isAbout(report.get(), node)
-                && report.get().identity().host().equals(node.host())
-                && report.get().identity().port() == node.port();
+                && report.get().identity().isAtAddressOf(node);
     }
 
     /** A living agent says that the process is in one of these states. */

@@ -12,6 +12,8 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * What agents have told beside their reports, the newest of each. Agents of the first release tell nothing. Outlives leaderships, as the
@@ -26,6 +28,8 @@ public final class AgentNews {
     private final Map<String, NodeCondition> conditions = new HashMap<>();
     private final Map<String, Noted> notes = new HashMap<>();
     private long obeyed;
+    /** Empty when a condition has changed since they were compared. */
+    private Optional<Boolean> alike = Optional.empty();
 
     private record Noted(AgentNote note, long atNanos) {}
 
@@ -39,7 +43,31 @@ public final class AgentNews {
 
     /** Returns whether it is another one than before. */
     public boolean told(NodeCondition condition) {
-        return !condition.equals(conditions.put(condition.agent(), condition));
+        boolean changed = !condition.equals(conditions.put(condition.agent(), condition));
+        if (changed) {
+            alike = Optional.empty();
+        }
+        return changed;
+    }
+
+    /** Whether all agents that ever told of them have named the same users and functions last, and no declaration that was refused. */
+    public boolean areBelongingsAlike() {
+        if (alike.isEmpty()) {
+            alike = Optional.of(areAlike(NodeCondition::users)
+                    && areAlike(NodeCondition::libraries)
+                    && conditions.values().stream()
+                            .allMatch(told -> told.refusedDeclarations().isEmpty()));
+        }
+        return alike.get();
+    }
+
+    private boolean areAlike(Function<NodeCondition, Optional<SortedMap<String, String>>> kind) {
+        return conditions.values().stream()
+                        .map(kind)
+                        .flatMap(Optional::stream)
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     public void told(AgentNote note, Moment now) {
@@ -55,6 +83,7 @@ public final class AgentNews {
     void forget(String agent) {
         data.remove(agent);
         conditions.remove(agent);
+        alike = Optional.empty();
         notes.remove(agent);
     }
 

@@ -37,6 +37,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final ControlOptions options;
     private final FailureDetector detector;
     private final AgentNews news;
+    private final Patience patience;
     private final ForgottenOwners forgottenOwners = new ForgottenOwners();
     private final ConfigEpochs configEpochs = new ConfigEpochs(forgottenOwners);
     private final Bans bans = new Bans();
@@ -60,6 +61,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         this.options = options;
         this.detector = new FailureDetector(options.detection());
         this.news = new AgentNews(detector);
+        this.patience = new Patience(options.leases().leaseMillis());
         this.leader = false;
         this.leaderSinceNanos = 0;
         this.now = new Moment(0, 0);
@@ -70,6 +72,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         this.options = former.options;
         this.detector = former.detector;
         this.news = former.news;
+        this.patience = former.patience;
         this.leader = leader;
         this.leaderSinceNanos = former.now.nanos();
         this.term = term;
@@ -168,25 +171,11 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     public void replaceState(ClusterState next) {
-        if (!state.maintenance().leases().equals(next.maintenance().leases())) {
-            detector.waitLonger(patience(next));
-        }
+        detector.waitLonger(agent -> patience.times(agent, next));
         state = next;
         moving = OpenSlots.underMigration(next);
         configEpochs.note(next.operations());
         views.clear();
-    }
-
-    /** Silence of a shard's agents means as little for as long as the lease of its primary has grown. */
-    private Map<String, Long> patience(ClusterState next) {
-        Map<String, Long> times = new HashMap<>();
-        next.maintenance()
-                .leases()
-                .forEach((shard, millis) -> next.map().shard(shard).ifPresent(grown -> grown.nodes()
-                        .forEach(node -> times.put(
-                                node.agent(),
-                                Math.max(1, millis / options.leases().leaseMillis())))));
-        return times;
     }
 
     public void forgetAgent(String agent) {
@@ -251,18 +240,14 @@ public abstract sealed class ClusterModel permits LoopContext {
     private static boolean isAboutAnother(AgentReport report, Node node) {
         return report.view().isPresent()
                 ? !report.view().get().id().equals(node.id())
-                : report.process() == ProcessState.GONE && !isAtAddressOf(report, node);
-    }
-
-    private static boolean isAtAddressOf(AgentReport report, Node node) {
-        return report.identity().host().equals(node.host()) && report.identity().port() == node.port();
+                : report.process() == ProcessState.GONE && !report.identity().isAtAddressOf(node);
     }
 
     /** The session of a node's agent that says that another node answers at the node's address. */
     private Optional<AgentSession> supplanting(Node node) {
         return detector.session(node.agent())
                 .filter(session -> session.report().process() == ProcessState.UP)
-                .filter(session -> isAtAddressOf(session.report(), node));
+                .filter(session -> session.report().identity().isAtAddressOf(node));
     }
 
     /** All that is known of a node at this moment. */

@@ -39,6 +39,7 @@ import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.LeaderPresent;
 import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.ForeignChanges;
@@ -229,7 +230,9 @@ final class Leadership {
             return;
         }
         registration.heard(report);
-        formation.planWhenGathered();
+        if (news) {
+            formation.planWhenGathered();
+        }
         nodeOf(report)
                 .flatMap(node -> context.state().map().shardOf(node))
                 .filter(shard -> news || !isAtRest(shard))
@@ -292,6 +295,9 @@ final class Leadership {
         leases.applied(record);
         adoption.applied(record);
         pauses.applied(record);
+        if (record instanceof NodeRegistered) {
+            formation.planWhenGathered();
+        }
         if (record instanceof ReplicasRequired required) {
             // Writes may be refused until the primary hears of it.
             context.state().map().shard(required.shard()).ifPresent(this::attendTo);

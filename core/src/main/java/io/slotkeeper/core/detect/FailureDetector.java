@@ -2,10 +2,11 @@ package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Remembers the newest report of every agent and tells who is silent. Soft state: it is never replicated, and every
@@ -24,10 +25,10 @@ public final class FailureDetector {
     static final long LATE_MILLIS = 1000;
 
     private final DetectionSettings settings;
-    private final Map<String, AgentSession> sessions = new TreeMap<>();
+    private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
     /** By agent: how many times as long as usual its silence means nothing. */
-    private Map<String, Long> patience = Map.of();
+    private ToLongFunction<String> patience = agent -> 1;
 
     /**
      * A second process under a name.
@@ -101,8 +102,8 @@ public final class FailureDetector {
     }
 
     /** Where processors are scarce, reports come late. Takes the place of what was said before. */
-    public void waitLonger(Map<String, Long> timesByAgent) {
-        patience = new HashMap<>(timesByAgent);
+    public void waitLonger(ToLongFunction<String> timesByAgent) {
+        patience = timesByAgent;
     }
 
     /** Hazelcast says that the agent's process has left. Its next report, if any, revokes this. */
@@ -115,7 +116,7 @@ public final class FailureDetector {
         return Optional.ofNullable(sessions.get(agent));
     }
 
-    /** All sessions in the order of the agents' names. */
+    /** All sessions, in the order in which the agents were first heard. */
     public Collection<AgentSession> sessions() {
         return sessions.values();
     }
@@ -123,10 +124,12 @@ public final class FailureDetector {
     /** Whether an agent reports. */
     public boolean isAlive(String agent, Moment now) {
         AgentSession session = sessions.get(agent);
-        return session != null
-                && !session.departed()
-                && now.millisSince(session.heardNanos())
-                        <= settings.silenceAfterMillis() * patience.getOrDefault(agent, 1L);
+        if (session == null || session.departed()) {
+            return false;
+        }
+        long silent = now.millisSince(session.heardNanos());
+        return silent <= settings.silenceAfterMillis()
+                || silent <= settings.silenceAfterMillis() * patience.applyAsLong(agent);
     }
 
     /**

@@ -68,6 +68,10 @@ public final class Differences {
 
     /** What differs now. */
     List<ShardStatus.Finding> warnings() {
+        // As nearly always; this is asked twice a second.
+        if (context.news().areBelongingsAlike()) {
+            return List.of();
+        }
         return Stream.of(users(), functions(), refused())
                 .flatMap(Optional::stream)
                 .toList();
@@ -126,7 +130,6 @@ public final class Differences {
                 .filter(NodeSight::isUp)
                 .flatMap(sight -> sight.condition().flatMap(kind).map(has -> Map.entry(sight.node(), has)).stream())
                 .toList();
-        // As nearly always; this is asked twice a second.
         if (told.stream().allMatch(node -> node.getValue().equals(told.get(0).getValue()))) {
             return Optional.empty();
         }

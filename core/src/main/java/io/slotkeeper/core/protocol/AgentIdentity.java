@@ -1,5 +1,6 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.map.Node;
 import java.util.Objects;
 
 /**
@@ -18,6 +19,11 @@ public record AgentIdentity(String name, String instance, String zone, String ho
         Objects.requireNonNull(instance);
         Objects.requireNonNull(zone);
         Objects.requireNonNull(host);
+    }
+
+    /** Whether the server beside it listens where that node does. */
+    public boolean isAtAddressOf(Node node) {
+        return host.equals(node.host()) && port == node.port();
     }
 
     /** The address at which this very process takes commands. */
