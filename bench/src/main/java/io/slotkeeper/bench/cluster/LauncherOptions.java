@@ -32,6 +32,7 @@ final class LauncherOptions {
             "-XX:NewSize=3m",
             "-XX:MaxNewSize=16m",
             "-XX:NewRatio=8",
+            "-XX:MinHeapFreeRatio=60",
             "-XX:SurvivorRatio=5",
             "-Xmx768m",
             "-XX:+ExitOnOutOfMemoryError",
