@@ -52,6 +52,24 @@ class RatisConsensusLogIT {
         }
     }
 
+    /** That takes a field of Ratis, which its next release may lack. */
+    @Test
+    void onlyAGroupIsWatchedForPauses() throws Exception {
+        try (LogGroup group = new LogGroup(directory.resolve("three"), 3, ConsensusTuning.DEFAULT)) {
+            group.start("c1");
+            await().until(RatisConsensusLogIT::isAPauseMonitorRunning);
+        }
+        try (LogGroup group = new LogGroup(directory.resolve("one"), 1, ConsensusTuning.DEFAULT)) {
+            group.start("c1");
+            await().until(() -> !isAPauseMonitorRunning());
+        }
+    }
+
+    private static boolean isAPauseMonitorRunning() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().startsWith("JvmPauseMonitor"));
+    }
+
     @Test
     void snapshotsReplaceTheLogAndSurviveARestart() throws Exception {
         try (LogGroup group = new LogGroup(directory, 1, new ConsensusTuning(100, 5_000))) {
