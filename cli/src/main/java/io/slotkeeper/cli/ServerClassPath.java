@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The class path of a server: the program's, without the largest libraries of its other parts. A JVM keeps the directory of every jar
+ * The class path of a server: the program's, without the libraries of its other parts. A JVM keeps the directory of every jar
  * on its heap, and these would take 5 MiB.
  */
 public enum ServerClassPath {
@@ -22,6 +22,7 @@ public enum ServerClassPath {
     COORDINATOR("jna");
 
     private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
+            + "|java-diff-utils|zjsonpatch|snakeyaml-engine|jackson-datatype|jopt-simple|gson|json|commons-pool2|redis-authx"
             + "|lettuce|reactor|jedis|vertx-redis-client|embedded-redis|slotkeeper-(k8s|simulation|client)";
 
     private final Pattern ofOtherParts;
