@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-    private static final int LATE_ROUNDS = 6;
+    private static final int MOST_LATE_ROUNDS = 6;
+    /** A short warm-up leaves the compiler little to catch up with. */
+    private static final int ROUNDS_PER_LATE_ROUND = 40;
+
     private static final long LATE_ROUND_MILLIS = 1000;
 
     private final int rounds;
@@ -46,9 +49,9 @@ final class WarmUp {
     }
 
     /** The compiler is seconds behind the warm-up, and the first run of what it has made links every call. */
-    private static Future<?> playCompiledCode(Vertx vertx) {
+    private Future<?> playCompiledCode(Vertx vertx) {
         Future<?> played = Future.succeededFuture();
-        for (int i = 0; i < LATE_ROUNDS; i++) {
+        for (int i = 0; i < Math.min(MOST_LATE_ROUNDS, rounds / ROUNDS_PER_LATE_ROUND); i++) {
             played = played.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> play(1));
         }
         return played;

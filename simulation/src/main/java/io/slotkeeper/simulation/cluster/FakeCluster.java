@@ -316,8 +316,10 @@ public class FakeCluster {
         return consensus.leader();
     }
 
+    /** Asked after every action, of which most are those of the formation. */
     public boolean isReady() {
-        return leader().loop().overview(leader().now()).ready();
+        boolean forming = map().shards().stream().allMatch(shard -> shard.state() == ShardState.FORMING);
+        return !forming && leader().loop().overview(leader().now()).ready();
     }
 
     public boolean allActive() {
