@@ -116,7 +116,7 @@ public final class Coordinator {
                 .onSuccess(this::guard)
                 .map(v -> joining.result());
         Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
-        return started.onSuccess(v -> warmUp.finish(joining.result().vertx()));
+        return started.onSuccess(v -> warmUp.finish(joining.result().vertx(), control::isOrdering));
     }
 
     private void follow(ClusterIdentity identity) {

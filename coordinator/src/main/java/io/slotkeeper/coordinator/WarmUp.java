@@ -3,12 +3,14 @@ package io.slotkeeper.coordinator;
 import io.slotkeeper.coordinator.rehearsal.Rehearsal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * When a coordinator plays its {@link Rehearsal}: during its start, which waits for others most of the time, and not later, when it may lead and
- * leases need the processor. One that founds a cluster alone defers all rounds but one: nobody has a lease yet, and forming mostly waits for Redis.
+ * leases need the processor. One that founds a cluster alone defers all rounds but one: nobody has a lease yet, and forming waits for Redis much of the time.
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -17,6 +19,8 @@ final class WarmUp {
     private static final int ROUNDS_PER_LATE_ROUND = 40;
 
     private static final long LATE_ROUND_MILLIS = 1000;
+    private static final long GIVES_WAY_NANOS = 3_000_000_000L;
+    private static final long LOOK_NANOS = 20_000_000;
 
     private final int rounds;
     private final boolean deferred;
@@ -38,14 +42,15 @@ final class WarmUp {
         return beforeServing;
     }
 
-    /** Plays the rest, now that the coordinator serves. */
-    void finish(Vertx vertx) {
-        if (rounds > 0) {
-            (deferred ? play(rounds) : beforeServing)
-                    .onFailure(failure -> LOG.warn("The warm-up failed.", failure))
-                    .compose(played -> playCompiledCode(vertx))
-                    .onFailure(stopped -> LOG.debug("The warm-up has ended early: {}", stopped.toString()));
+    /** Plays the rest, now that the coordinator serves; what was deferred gives way while {@code busy} holds. Nobody need wait for it. */
+    Future<?> finish(Vertx vertx, BooleanSupplier busy) {
+        if (rounds == 0) {
+            return Future.succeededFuture();
         }
+        return (deferred ? playInGaps(busy) : beforeServing)
+                .onFailure(failure -> LOG.warn("The warm-up failed.", failure))
+                .compose(played -> playCompiledCode(vertx))
+                .onFailure(stopped -> LOG.debug("The warm-up has ended early: {}", stopped.toString()));
     }
 
     /** The compiler is seconds behind the warm-up, and the first run of what it has made links every call. */
@@ -55,6 +60,17 @@ final class WarmUp {
             played = played.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> play(1));
         }
         return played;
+    }
+
+    private Future<Integer> playInGaps(BooleanSupplier busy) {
+        long last = System.nanoTime() + GIVES_WAY_NANOS;
+        return Blocking.call(
+                "rehearse",
+                () -> Rehearsal.play(rounds, () -> {
+                    while (busy.getAsBoolean() && System.nanoTime() - last < 0) {
+                        LockSupport.parkNanos(LOOK_NANOS);
+                    }
+                }));
     }
 
     private static Future<Integer> play(int rounds) {

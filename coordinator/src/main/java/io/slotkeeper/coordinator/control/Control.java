@@ -150,6 +150,11 @@ public final class Control implements CoordinatorOperations {
         return verticle.leading();
     }
 
+    /** Whether agents are at work on its orders. Only after the start. */
+    public boolean isOrdering() {
+        return verticle.isOrdering();
+    }
+
     @Override
     public ClusterState state() {
         return state;

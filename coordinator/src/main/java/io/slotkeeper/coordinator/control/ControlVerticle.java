@@ -67,7 +67,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final Map<String, AgentReport> backlog = new LinkedHashMap<>();
     private Announcements frames;
     private Announcements notes;
-    private CommandSender commands;
+    private final CommandSender commands;
     private NodeProber prober;
     private LeadershipCheck leadership;
     private EarshotCheck earshot;
@@ -84,13 +84,13 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         this.leaderDrill = leaderDrill;
         this.metrics = metrics;
         this.load = load;
+        this.commands = new CommandSender(ports.lines(), this::step);
     }
 
     @Override
     public Future<?> start() {
         frames = new Announcements(vertx, PROMOTION_MILLIS);
         notes = new Announcements(vertx, RECOVERY_MILLIS);
-        commands = new CommandSender(ports.lines(), this::step);
         prober = new NodeProber(vertx, this::step);
         leadership = new LeadershipCheck(ports.lines(), ports, this::later);
         earshot = new EarshotCheck(ports);
@@ -272,6 +272,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
      */
     boolean leading() {
         return leading;
+    }
+
+    /** May be asked from any thread. */
+    boolean isOrdering() {
+        return commands.isWaiting();
     }
 
     ClusterOverview overview() {

@@ -50,9 +50,15 @@ public final class Rehearsal {
      * @return the number of promotions that came to their end; {@code 2 * rounds} unless the code is broken
      */
     public static int play(int rounds) {
+        return play(rounds, () -> {});
+    }
+
+    /** The same, with something to be done before each round. */
+    public static int play(int rounds, Runnable beforeRound) {
         Rehearsal rehearsal = new Rehearsal();
         rehearsal.form();
         for (int round = 0; round < rounds; round++) {
+            beforeRound.run();
             rehearsal.failover();
             rehearsal.switchover(round);
         }
