@@ -93,21 +93,20 @@ class BusyCandidateIT {
         assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
     }
 
-    /** Its refusals name no link, and must not pass for a link that is down. */
+    /** Its refusals name no link, and must not pass for a link that is down. After a failure the leader chooses another one. */
     @Test
-    void oneThatRunsALongScriptIsSentNoTakeover() {
+    void oneThatGoesOnWithALongScriptFails() {
         formPair(RedisBinary.find());
+        Order promotion = promotionOf(harness.view(1).runId());
         LongScript script = new LongScript(replica.address());
         try (script) {
             write(0, FEW_WRITES);
             harness.done(0, new Order.Fence());
-            assertThat(harness.promoted(1, promotionOf("")).result()).isEqualTo(Result.UNKNOWN);
+            CommandReply reply = harness.promoted(1, promotion);
+            assertThat(reply.result()).isEqualTo(Result.FAILED);
+            assertThat(reply.text()).contains("refuses to say how far it has read");
         }
 
-        try (RedisProbe node = new RedisProbe(replica.address())) {
-            assertThat((String) node.command("INFO", "commandstats")).doesNotContain("cluster|failover");
-        }
-        harness.done(1, new Order.Report());
         assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
     }
 

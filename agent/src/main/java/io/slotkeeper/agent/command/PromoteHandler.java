@@ -102,19 +102,20 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
     /** A failover: nobody knows where the stream ends. */
     private Future<Outcome> afterCatchUp(Order.Promote order, Permit permit) {
         CatchUp catchUp = new CatchUp(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
-        return polling.until(info ->
-                        !info.tellsRole() || catchUp.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime()))
-                .compose(last ->
-                        obstacle(last, permit).map(Future::succeededFuture).orElseGet(() -> takeOver(order, permit)));
+        return polling.until(info -> info.tellsRole()
+                        ? catchUp.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime())
+                        : catchUp.isInVainAfterRefusal(System.nanoTime()))
+                .compose(last -> last.tellsRole()
+                        ? takeOverInTime(order, permit)
+                        : Future.succeededFuture(Outcome.failed("the node refuses to say how far it has read")));
     }
 
-    /** A script may end between the refusal and the takeover, which would drop all that the node has not read meanwhile. */
-    private static Optional<Outcome> obstacle(InfoReply last, Permit permit) {
-        return permit.refusal()
+    /** A node that has refused a probe meanwhile has to say again which process it is. */
+    private Future<Outcome> takeOverInTime(Order.Promote order, Permit permit) {
+        return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> permit.refusal()
                 .map(PromoteHandler::outdated)
-                .or(() -> last.tellsRole()
-                        ? Optional.empty()
-                        : Optional.of(Outcome.unknown("the node refuses to say how far it has read")));
+                .map(Future::succeededFuture)
+                .orElseGet(() -> takeOver(order, permit)));
     }
 
     /** The leader repeats an order whose outcome is unknown. A refusal for lateness would have it pass over a node that was only busy. */

@@ -8,6 +8,7 @@ package io.slotkeeper.core.decide;
  * the link is down                              caught up: the server has read up to its end
  * the first two answers are prompt and equal    caught up
  * else, it is behind or was busy                caught up after {@link #STILL_ANSWERS} equal answers: more may be on the network
+ * it refuses the question                       it runs a script and reads nothing: as one that was busy, or given up in the end
  * the time is over                              as if caught up: a fenced primary goes on sending the deletions of expired keys
  * </pre>
  *
@@ -23,6 +24,9 @@ public final class CatchUp {
     private final long askedNanos;
     private final long patienceNanos;
     private boolean answered;
+    /** Since the last answer. */
+    private boolean refused;
+
     private long firstAnswerNanos;
     private long offset;
     private int equalAnswersLeft;
@@ -51,7 +55,21 @@ public final class CatchUp {
             firstAnswerNanos = now;
             equalAnswersLeft = now - askedNanos <= PROMPT_NANOS ? 1 : STILL_ANSWERS;
         }
+        if (refused) {
+            equalAnswersLeft = STILL_ANSWERS;
+            refused = false;
+        }
         offset = readOffset;
         return !linkUp || equalAnswersLeft <= 0 || now - firstAnswerNanos >= patienceNanos;
+    }
+
+    /**
+     * Takes a refusal in place of an answer. The script may end before a takeover arrives, so none may follow.
+     *
+     * @return whether the node has refused for too long
+     */
+    public boolean isInVainAfterRefusal(long now) {
+        refused = true;
+        return now - askedNanos >= patienceNanos;
     }
 }

@@ -28,6 +28,20 @@ class CatchUpTest {
     }
 
     @Test
+    void soIsOneThatHasRefusedAQuestion() {
+        assertThat(catchUp.isOverAfter(true, 7, 0)).isFalse();
+        assertThat(catchUp.isInVainAfterRefusal(MILLIS)).isFalse();
+
+        assertThat(answersUntilOver(catchUp, 2 * MILLIS, answer -> 7)).isEqualTo(1 + CatchUp.STILL_ANSWERS);
+    }
+
+    @Test
+    void oneThatRefusesForASecondIsGivenUp() {
+        assertThat(catchUp.isInVainAfterRefusal(CatchUp.LONGEST_NANOS - 1)).isFalse();
+        assertThat(catchUp.isInVainAfterRefusal(CatchUp.LONGEST_NANOS)).isTrue();
+    }
+
+    @Test
     void aGapInTheStreamIsNotItsEnd() {
         IntToLongFunction withAGap = answer -> answer < 15 ? Math.min(answer, 2) : 3;
 
