@@ -12,7 +12,7 @@ public final class Framing {
 
     private Framing() {}
 
-    /** Hears every message on the socket's context; closes the connection when a length is impossible or above the longest. */
+    /** Hears every message on the socket's context; closes the connection when a length is impossible or above the longest, and when the handler fails. */
     public static void read(NetSocket socket, int longest, Handler<byte[]> messages) {
         socket.handler(new Reader(socket, longest, messages));
     }
@@ -63,9 +63,16 @@ public final class Framing {
             if (at > 0 || begun.length() == 0) {
                 begun = all.getBuffer(at, all.length());
             }
-            whole.forEach(messages::handle);
-            if (refused) {
-                socket.close();
+            try {
+                whole.forEach(messages::handle);
+            } catch (RuntimeException e) {
+                // The rest is lost, and whoever sent it counts on a connection that has no gap.
+                refused = true;
+                throw e;
+            } finally {
+                if (refused) {
+                    socket.close();
+                }
             }
         }
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.bus.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,7 +41,7 @@ class FramingTest {
         Buffer all = Buffer.buffer();
         sent.forEach(message -> Framing.append(all, message));
 
-        NetSocket socket = connect();
+        NetSocket socket = connect(heard::add);
         for (int at = 0; at < all.length(); at += piece) {
             socket.write(all.getBuffer(at, Math.min(all.length(), at + piece))).await();
         }
@@ -53,12 +55,27 @@ class FramingTest {
     void anImpossibleLengthEndsTheConnectionAfterWhatCameBefore(int length) {
         byte[] good = message(3);
         AtomicBoolean closed = new AtomicBoolean();
-        NetSocket socket = connect().closeHandler(v -> closed.set(true));
+        NetSocket socket = connect(heard::add).closeHandler(v -> closed.set(true));
 
         socket.write(Framing.append(Framing.append(Buffer.buffer(), good).appendInt(length), message(3)));
 
         Awaitility.await().untilTrue(closed);
         assertThat(heard).containsExactly(good);
+    }
+
+    @Test
+    void soDoesAMessageThatCannotBeTakenIn() {
+        AtomicBoolean closed = new AtomicBoolean();
+        NetSocket socket = connect(message -> {
+                    heard.add(message);
+                    throw new IllegalStateException("broken");
+                })
+                .closeHandler(v -> closed.set(true));
+
+        socket.write(Framing.append(Framing.append(Buffer.buffer(), message(3)), message(3)));
+
+        Awaitility.await().untilTrue(closed);
+        assertThat(heard).hasSize(1);
     }
 
     private byte[] message(int length) {
@@ -67,9 +84,9 @@ class FramingTest {
         return bytes;
     }
 
-    private NetSocket connect() {
+    private NetSocket connect(Handler<byte[]> handler) {
         int port = vertx.createNetServer()
-                .connectHandler(socket -> Framing.read(socket, LONGEST, heard::add))
+                .connectHandler(socket -> Framing.read(socket, LONGEST, handler))
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();

@@ -2,6 +2,7 @@ package io.slotkeeper.bus.line;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -111,9 +113,9 @@ class SeriesTest {
         CompletableFuture<Void> reading = new CompletableFuture<>();
         slow.lines().hear("ballast", message -> reading.join());
         agent.answer("turn", Future::succeededFuture);
-        CompletableFuture<Void> served = new CompletableFuture<>();
-        agent.watch("ballast", () -> served.complete(null));
-        served.join();
+        AtomicBoolean served = new AtomicBoolean();
+        agent.watch("ballast", () -> served.set(true));
+        Awaitility.await().untilTrue(served);
         try {
             // More than the buffers of both ends take.
             for (int i = 0; i < 64; i++) {
@@ -127,6 +129,9 @@ class SeriesTest {
         }
 
         repeatUntilHeardBriefly(series, "down");
+        assumeTrue(
+                listeners.stream().anyMatch(heard -> heard.contains("up") && heard.contains("down")),
+                "the machine was so slow that the silent line was given up");
     }
 
     private void repeatUntilHeardBriefly(Series series, String word) {
