@@ -44,7 +44,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final VoterConnections voters;
     private final LeaderWatch leaderWatch;
     private final DiskWatch diskWatch;
-    private final boolean startsAlone;
+    private final PauseMonitor pauseMonitor = new PauseMonitor();
     private final GroupContact contact = new GroupContact();
     /** What the leader had committed when it was first heard; -1 until then. */
     private volatile long catchUpGoal = -1;
@@ -63,14 +63,14 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.failure = machine.failure()
                 .whenComplete((cause, none) -> directory.spareRoom().giveUp());
         List<Voter> known = directory.startingWith(options.peers());
-        this.startsAlone = known.size() == 1;
+        pauseMonitor.voters(known.size());
         PeerRequests requests = new PeerRequests();
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
                 .setGroup(members.of(known))
                 .setStateMachine(machine)
                 .setOption(directory.isNew() ? StartupOption.FORMAT : StartupOption.RECOVER)
-                .setProperties(RatisProperties.of(options, directory.storage(), startsAlone, tuning))
+                .setProperties(RatisProperties.of(options, directory.storage(), known.size() == 1, tuning))
                 .setParameters(RatisProperties.connections(options.identity(), requests))
                 .build();
         requests.deliverTo(server.getDivision(group));
@@ -118,9 +118,7 @@ public final class RatisConsensusLog implements ConsensusLog {
             requireFreePort(options);
             log = new RatisConsensusLog(options, directory, listener, tuning);
             log.server.start();
-            if (log.startsAlone) {
-                PauseMonitor.end(log.server);
-            }
+            log.pauseMonitor.open(log.server);
             log.started = Optional.of(log.server.getDivision(log.group).getInfo());
             log.voters.open();
             log.leaderWatch.open();
@@ -223,6 +221,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     private void votersChanged(List<Voter> now) {
+        pauseMonitor.voters(now.size());
         try {
             directory.votersChanged(now);
         } catch (UncheckedIOException e) {
@@ -308,6 +307,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         voters.close();
         leaderWatch.close();
         diskWatch.close();
+        pauseMonitor.close();
         try {
             closeServer();
             started.ifPresent(last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));

@@ -54,20 +54,23 @@ class RatisConsensusLogIT {
 
     /** That takes a field of Ratis, which its next release may lack. */
     @Test
-    void onlyAGroupIsWatchedForPauses() throws Exception {
-        try (LogGroup group = new LogGroup(directory.resolve("three"), 3, ConsensusTuning.DEFAULT)) {
-            group.start("c1");
-            await().until(RatisConsensusLogIT::isAPauseMonitorRunning);
-        }
-        try (LogGroup group = new LogGroup(directory.resolve("one"), 1, ConsensusTuning.DEFAULT)) {
-            group.start("c1");
-            await().until(() -> !isAPauseMonitorRunning());
+    void aCoordinatorIsWatchedForPausesOnceThereAreOthers() throws Exception {
+        try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
+            RatisConsensusLog first = group.start("c1");
+            group.awaitLeader();
+            await().until(() -> pauseMonitors() == 0);
+
+            first.include(
+                    group.startAt("c2", "127.0.0.1:" + FreePorts.reserve()).self());
+
+            await().until(() -> pauseMonitors() == 2);
         }
     }
 
-    private static boolean isAPauseMonitorRunning() {
+    private static long pauseMonitors() {
         return Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(thread -> thread.getName().startsWith("JvmPauseMonitor"));
+                .filter(thread -> thread.getName().startsWith("JvmPauseMonitor"))
+                .count();
     }
 
     @Test
