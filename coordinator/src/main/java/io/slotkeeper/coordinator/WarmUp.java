@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator;
 import io.slotkeeper.coordinator.rehearsal.Rehearsal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -19,7 +20,9 @@ final class WarmUp {
     private static final int ROUNDS_PER_LATE_ROUND = 40;
 
     private static final long LATE_ROUND_MILLIS = 1000;
-    private static final long GIVES_WAY_NANOS = 3_000_000_000L;
+    /** It gives way for some three seconds in all. */
+    private static final int MOST_LOOKS = 150;
+
     private static final long LOOK_NANOS = 20_000_000;
 
     private final int rounds;
@@ -63,11 +66,11 @@ final class WarmUp {
     }
 
     private Future<Integer> playInGaps(BooleanSupplier busy) {
-        long last = System.nanoTime() + GIVES_WAY_NANOS;
+        AtomicInteger looksLeft = new AtomicInteger(MOST_LOOKS);
         return Blocking.call(
                 "rehearse",
                 () -> Rehearsal.play(rounds, () -> {
-                    while (busy.getAsBoolean() && System.nanoTime() - last < 0) {
+                    while (busy.getAsBoolean() && looksLeft.getAndDecrement() > 0) {
                         LockSupport.parkNanos(LOOK_NANOS);
                     }
                 }));

@@ -27,6 +27,6 @@ class WarmUpTest {
 
         warmUp.finish(vertx, () -> asked.incrementAndGet() <= 2).await();
 
-        assertThat(asked.get()).isGreaterThan(ROUNDS);
+        assertThat(asked.get()).isEqualTo(ROUNDS + 2);
     }
 }
