@@ -3,9 +3,11 @@ package io.slotkeeper.core.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.LeaseChanged;
+import io.slotkeeper.core.record.NodeRegistered;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,5 +35,20 @@ class PatienceTest {
         assertThat(patience.times("a stranger", longer)).isOne();
 
         assertThat(times(shards.get(0), withLease(longer, 0))).containsOnly(1L);
+    }
+
+    @Test
+    void itGoesToTheAgentThatANodeHasNow() {
+        ClusterState longer = withLease(usual, 4000);
+        assertThat(patience.times("a2", longer)).isEqualTo(4);
+        Node node = Samples.node(2);
+
+        ClusterState renamed = Samples.after(
+                longer,
+                new NodeRegistered(
+                        new Node(node.id(), node.host(), node.port(), node.busPort(), node.zone(), "a7"), 0));
+
+        assertThat(patience.times("a7", renamed)).isEqualTo(4);
+        assertThat(patience.times("a2", renamed)).isOne();
     }
 }
