@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -28,7 +29,7 @@ class PromotionRehearsalTest {
         vertx.close();
     }
 
-    /** Answers everything at once, with OK. */
+    /** Answers everything at once, and all but the question for its role with OK. */
     private static final class RecordingNode implements WatchedNode {
         final List<String> commands = new ArrayList<>();
 
@@ -66,7 +67,8 @@ class PromotionRehearsalTest {
         @Override
         public Future<List<NodeReply>> run(List<Request> requests) {
             return Future.succeededFuture(requests.stream()
-                    .map(request -> NodeReply.of(RespWriter.bytes("OK")))
+                    .map(request -> request == NodeRequests.INFO_REPLICATION ? "role:master" : "OK")
+                    .map(text -> NodeReply.of(RespWriter.bytes(text)))
                     .toList());
         }
     }
