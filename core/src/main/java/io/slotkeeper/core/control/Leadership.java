@@ -39,7 +39,6 @@ import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.LeaderPresent;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.ForeignChanges;
@@ -230,9 +229,7 @@ final class Leadership {
             return;
         }
         registration.heard(report);
-        if (news) {
-            formation.planWhenGathered();
-        }
+        formation.heard(news);
         nodeOf(report)
                 .flatMap(node -> context.state().map().shardOf(node))
                 .filter(shard -> news || !isAtRest(shard))
@@ -295,9 +292,7 @@ final class Leadership {
         leases.applied(record);
         adoption.applied(record);
         pauses.applied(record);
-        if (record instanceof NodeRegistered) {
-            formation.planWhenGathered();
-        }
+        formation.applied();
         if (record instanceof ReplicasRequired required) {
             // Writes may be refused until the primary hears of it.
             context.state().map().shard(required.shard()).ifPresent(this::attendTo);

@@ -27,12 +27,26 @@ import java.util.Map;
 public final class Formation {
     private final LoopContext context;
     private final Map<String, Long> plannedNanos = new HashMap<>();
+    private boolean lookedAtState;
 
     public Formation(LoopContext context) {
         this.context = context;
     }
 
+    /** A record was applied. */
+    public void applied() {
+        lookedAtState = false;
+    }
+
+    /** An agent has reported. To plan is to look at every node, so a report that changes nothing leaves it to the next tick. */
+    public void heard(boolean news) {
+        if (news || !lookedAtState) {
+            planWhenGathered();
+        }
+    }
+
     public void planWhenGathered() {
+        lookedAtState = true;
         if (context.options().adopt() || !context.state().map().shards().isEmpty() || isClusterThere(context)) {
             return;
         }
