@@ -158,7 +158,7 @@ public final class Leases {
                                 .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY));
     }
 
-    /** Its agent, which has told of the process before, is about to say how old the data of this one is; or a replica's of that one's. */
+    /** Its agent, which has told of the process before, is about to say how old the data of this one is; or a replica's, perhaps yet unheard, of that one's. */
     private boolean isDataUnknown(Shard shard, AgentSession session) {
         return session.report().view().filter(NodeView::isUnproven).isPresent()
                 && (context.news().isDataAwaited(session) || isAwaited(context.view(shard)))
@@ -167,8 +167,9 @@ public final class Leases {
 
     private static boolean isAwaited(ShardView view) {
         return view.primary().isUp()
-                && view.anyReplica(replica ->
-                        replica.isUpAs(NodeRole.REPLICA) && Coverage.of(view.primary(), replica) == Coverage.AWAITED);
+                && view.anyReplica(replica -> replica.isUnheard()
+                        || (replica.isUpAs(NodeRole.REPLICA)
+                                && Coverage.of(view.primary(), replica) == Coverage.AWAITED));
     }
 
     private void grant(Shard shard, AgentSession session) {

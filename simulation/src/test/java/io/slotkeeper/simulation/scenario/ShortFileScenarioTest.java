@@ -45,6 +45,25 @@ class ShortFileScenarioTest {
         assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
     }
 
+    /** A coordinator that has just started hears the agents one after the other. */
+    @Test
+    void aNewLeaderHearsTheReplicaBeforeItLetsThePrimaryServe() {
+        long keys = writeAfterTheNote();
+        cluster.restoreUnseen(primary);
+        cluster.run(5000);
+        cluster.isolateFromCoordinators(replica);
+        cluster.restartCoordinators();
+
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 1000))
+                .as("serves before its replica is heard")
+                .isFalse();
+        cluster.healNetwork();
+        cluster.run(10_000);
+
+        assertThat(cluster.primaryOf("s1")).isSameAs(replica);
+        assertThat(replica.node().keys()).isEqualTo(keys);
+    }
+
     @Test
     void withoutSuchWritesThePrimaryGoesOnByItself() {
         cluster.restartUnseen(primary, false);
