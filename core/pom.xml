@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.slotkeeper</groupId>
     <artifactId>slotkeeper</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>slotkeeper-core</artifactId>
   <name>Slotkeeper core</name>

@@ -1,6 +1,6 @@
 # One image for each part; --target says which: agent, coordinator or operator. Build first: ./mvnw -pl dist -am -DskipTests package
 #
-#   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.1.0 .
+#   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.3.0 .
 FROM eclipse-temurin:17-jre AS base
 ADD dist/target/slotkeeper-*.tar.gz /opt/
 ENV SLOTKEEPER_CACHE_DIR=/var/cache/slotkeeper

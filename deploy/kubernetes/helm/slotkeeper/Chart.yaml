@@ -2,6 +2,6 @@ apiVersion: v2
 name: slotkeeper
 description: The operator of Slotkeeper, the control plane for sharded Redis.
 type: application
-version: 0.1.0
-appVersion: "0.1.0"
+version: 0.3.0
+appVersion: "0.3.0"
 kubeVersion: ">=1.29.0-0"

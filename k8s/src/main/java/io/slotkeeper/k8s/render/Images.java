@@ -10,7 +10,7 @@ public record Images(String coordinator, String agent) {
     /** Where released images are found. */
     public static final String REPOSITORY = "ghcr.io/slotkeeper";
     /** The release that this is, and the tag of its images: each build that is installed has one of its own. */
-    public static final String VERSION = "0.1.0";
+    public static final String VERSION = "0.3.0";
 
     /** Those of one release. */
     public static Images ofRelease(String version) {
