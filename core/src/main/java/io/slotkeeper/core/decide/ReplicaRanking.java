@@ -68,9 +68,14 @@ public record ReplicaRanking(
         return replica.view().filter(NodeView::synced).isPresent();
     }
 
-    /** The primary is up without data, and this one has none either. */
+    /** The primary is up without its data, and this replica is empty or has synced from the restarted process. */
     private boolean isNoBetter(NodeView state) {
-        return view.primary().isUp() && state.keys() == 0;
+        return view.primary().isUp()
+                && (state.keys() == 0
+                        || view.primary()
+                                .view()
+                                .filter(primary -> primary.replicationId().equals(state.replicationId()))
+                                .isPresent());
     }
 
     /**

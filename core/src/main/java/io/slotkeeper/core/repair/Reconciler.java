@@ -103,6 +103,7 @@ public final class Reconciler {
             busyAgents.clear();
             needs.clear();
         }
+        restarted.check(context.view(shard));
         if (!mayRepair()) {
             return;
         }
@@ -194,7 +195,10 @@ public final class Reconciler {
                     .filter(first -> !isDone(before.get(first)))
                     .orElse(need.rule);
             Order order = next.order(repairCase);
-            if (!isRecent(before.get(next)) && !next.isPutOff(repairCase) && mayOrder(node, order)) {
+            if (!isRecent(before.get(next))
+                    && !next.isPutOff(repairCase)
+                    && mayOrder(node, order)
+                    && isLossReported(view, next)) {
                 send(view.shard(), sight, next, order);
             }
         }
@@ -202,6 +206,11 @@ public final class Reconciler {
 
     private boolean mayOrder(Node node, Order order) {
         return !decidesOwner(order) || (leases.mayOrder(node) && leases.isLeadershipFresh());
+    }
+
+    /** Once full syncs are allowed, a new leader can no longer tell that the primary has restarted. */
+    private boolean isLossReported(ShardView view, RepairRule rule) {
+        return rule != RepairRule.ALLOW_SYNC || restarted.report(view.shard(), view.primary());
     }
 
     private static boolean isDone(Attempt attempt) {
@@ -248,9 +257,6 @@ public final class Reconciler {
         busyAgents.add(node.agent());
         if (rule.isUrgent()) {
             urgentNanos.put(node.agent(), context.now().nanos());
-        }
-        if (rule == RepairRule.ALLOW_SYNC) {
-            restarted.counts(shard, sight);
         }
         long epoch = context.state().nextElectionEpoch(shard);
         context.send(node, shard.id(), epoch, order, deadline(node, order), TIMEOUT_MILLIS, outcome -> {

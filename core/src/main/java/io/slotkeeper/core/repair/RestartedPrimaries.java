@@ -1,8 +1,9 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.context.LossNotes;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -13,58 +14,72 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells of a primary that has restarted and stays the primary, since no node has more: no election stands in the history then, and yet what it
- * had not saved is lost.
+ * Reports a primary that has restarted and continues with the data from its own disk. No election marks that in the history, although the writes
+ * that it had not saved are lost.
+ *
+ * <p>The report is due when the primary accepts writes, and at the latest before its replicas may overwrite their data. Every primary that
+ * still blocks full syncs since its start is reported, unless this leader knows that the process has lost nothing.
  */
 final class RestartedPrimaries {
+    private static final String CODE = "PRIMARY_RESTARTED";
+
     private final LoopContext context;
-    /** By shard, the process that was last told of. */
-    private final Map<String, String> told = new HashMap<>();
+    private final LossNotes notes;
+    /** By shard, the run id of a primary that was running before Slotkeeper was responsible for any writes to it. */
+    private final Map<String, String> initialRuns = new HashMap<>();
 
     RestartedPrimaries(LoopContext context) {
         this.context = context;
+        this.notes = new LossNotes(context, CODE);
     }
 
-    /** The data of a shard's primary counts from now on: its replicas may copy it. */
-    void counts(Shard shard, NodeSight primary) {
+    /** Reports a restarted primary once it accepts writes. */
+    void check(ShardView view) {
+        Shard shard = view.shard();
+        NodeSight primary = view.primary();
+        if (!context.inCharge()
+                || shard.state() == ShardState.FORMING
+                || shard.slots().isEmpty()) {
+            initialRuns.put(shard.id(), primary.runId());
+        } else if (primary.isUp()
+                && primary.view().filter(now -> !now.refusesWrites()).isPresent()) {
+            report(shard, primary);
+        }
+    }
+
+    /** Reports the primary if it has restarted. Returns true when the report is committed, or none is due. */
+    boolean report(Shard shard, NodeSight primary) {
         NodeView now = primary.view().orElseThrow();
+        if (!now.isUnproven() || now.runId().equals(initialRuns.get(shard.id()))) {
+            return true;
+        }
         Optional<NodeView> before = context.sessionOf(primary.node()).flatMap(AgentSession::former);
-        boolean serves = shard.state() == ShardState.ACTIVE && !shard.slots().isEmpty();
-        if (serves && hasRestarted(now, before) && !now.runId().equals(told.put(shard.id(), now.runId()))) {
-            context.note(
-                    Effect.Note.Level.WARNING,
-                    shard.id(),
-                    "PRIMARY_RESTARTED",
-                    primary.name() + " has restarted, and no other node is known to hold more: shard " + shard.id()
-                            + " goes on with what its disk held. "
-                            + loss(now, before.filter(former -> !former.runId().equals(now.runId()))));
+        if (before.filter(former -> wasInUse(former, now)).isPresent()) {
+            return true;
         }
+        Optional<NodeView> previous = before.filter(
+                former -> former.role() == NodeRole.PRIMARY && !former.runId().equals(now.runId()));
+        return notes.commit(
+                shard.id(),
+                now.runId(),
+                () -> primary.name() + " has restarted, and shard " + shard.id()
+                        + " continues with the data from its disk. " + loss(now, previous));
     }
 
-    /**
-     * A replica that was promoted by hand holds back copies too, and so does any young primary whose agent has just started. Of a process that nobody saw
-     * end, only a dump tells; but one that was promoted has a former history as well.
-     */
-    private static boolean hasRestarted(NodeView now, Optional<NodeView> before) {
-        if (before.filter(former -> former.runId().equals(now.runId()) && !former.isUnproven())
-                .isPresent()) {
-            return false;
-        }
-        boolean another = before.filter(former ->
-                        former.role() == NodeRole.PRIMARY && !former.runId().equals(now.runId()))
-                .isPresent();
-        return now.isUnproven() && (another || !now.resumed().replicationId().isEmpty());
+    /** A replica that was promoted by hand blocks full syncs too, although it has not restarted. */
+    private static boolean wasInUse(NodeView former, NodeView now) {
+        return former.runId().equals(now.runId()) && !former.isUnproven();
     }
 
-    private static String loss(NodeView now, Optional<NodeView> before) {
-        if (before.isEmpty()) {
-            return "Writes after its last dump, if there were any, are lost.";
+    private static String loss(NodeView now, Optional<NodeView> previous) {
+        if (previous.isEmpty()) {
+            return "It has " + now.keys() + " keys; writes that it had not saved, if there were any, are lost.";
         }
-        NodeView former = before.get();
+        NodeView former = previous.get();
         long missing = former.offset() + 1 - now.resumed().offset();
         String keys = "It has " + now.keys() + " keys, and had " + former.keys();
         return now.resumed().replicationId().equals(former.replicationId()) && missing > 0
-                ? keys + "; the " + missing + " bytes of its replication stream after its last dump are lost."
+                ? keys + "; the " + missing + " bytes of its replication stream after its last RDB are lost."
                 : keys + "; writes that it had not saved, if there were any, are lost.";
     }
 }
