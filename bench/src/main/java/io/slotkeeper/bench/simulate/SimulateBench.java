@@ -5,6 +5,7 @@ import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.scenario.Simulator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -58,7 +59,8 @@ public final class SimulateBench {
                     Cell.of(totals.acknowledged()),
                     Cell.of(totals.lost()));
             terminal.block(table.render(terminal.ansi()));
-            terminal.line("lost: acknowledged, not received by the replica that a failover promoted, and reported");
+            terminal.line("LOST counts acknowledged writes that were missing at the end of their run.");
+            terminal.block(exemptionTable().render(terminal.ansi()));
             if (violating.isPresent()) {
                 terminal.line(explanation);
                 terminal.line("again: slotkeeper bench simulate " + (dataFaults ? "--data-faults " : "") + "--seed "
@@ -66,6 +68,17 @@ public final class SimulateBench {
             } else {
                 terminal.line("no invariant was violated");
             }
+        }
+
+        private Table exemptionTable() {
+            Table table = new Table("EXEMPTION", "SEEDS>", "MEANING");
+            for (Exemption exemption : Exemption.values()) {
+                table.row(
+                        Cell.of(exemption.name()),
+                        Cell.of(totals.exemptions().count(exemption)),
+                        Cell.of(exemption.description()));
+            }
+            return table;
         }
 
         /** One JSON document. */
@@ -78,6 +91,11 @@ public final class SimulateBench {
             json.put("promotions", totals.promotions());
             json.put("acknowledged", totals.acknowledged());
             json.put("lost", totals.lost());
+            Map<String, Long> exemptions = new LinkedHashMap<>();
+            for (Exemption exemption : Exemption.values()) {
+                exemptions.put(exemption.name(), totals.exemptions().count(exemption));
+            }
+            json.put("exemptions", exemptions);
             violating.ifPresent(seed -> json.put("violatingSeed", seed));
             json.put("explanation", explanation);
             return Json.write(json);

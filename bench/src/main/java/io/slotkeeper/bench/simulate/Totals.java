@@ -1,15 +1,17 @@
 package io.slotkeeper.bench.simulate;
 
+import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.scenario.Simulator;
 
 /**
  * What many runs come to.
  *
  * @param millis of virtual time
- * @param lost acknowledged writes that failovers lost and reported
+ * @param lost acknowledged writes that were missing at the end
+ * @param exemptions in how many runs each documented limit applied
  */
-public record Totals(long seeds, long millis, long promotions, long acknowledged, long lost) {
-    static final Totals NONE = new Totals(0, 0, 0, 0, 0);
+public record Totals(long seeds, long millis, long promotions, long acknowledged, long lost, Exemptions exemptions) {
+    static final Totals NONE = new Totals(0, 0, 0, 0, 0, Exemptions.NONE);
 
     Totals plus(Simulator.Outcome outcome) {
         return new Totals(
@@ -17,7 +19,8 @@ public record Totals(long seeds, long millis, long promotions, long acknowledged
                 millis + outcome.millis(),
                 promotions + outcome.promotions(),
                 acknowledged + outcome.acknowledged(),
-                lost + outcome.lost());
+                lost + outcome.lost(),
+                exemptions.plus(outcome.exemptions()));
     }
 
     Totals plus(Totals other) {
@@ -26,6 +29,7 @@ public record Totals(long seeds, long millis, long promotions, long acknowledged
                 millis + other.millis,
                 promotions + other.promotions,
                 acknowledged + other.acknowledged,
-                lost + other.lost);
+                lost + other.lost,
+                exemptions.plus(other.exemptions));
     }
 }

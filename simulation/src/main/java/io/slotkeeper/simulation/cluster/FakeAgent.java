@@ -195,6 +195,7 @@ public final class FakeAgent {
         if (state == ProcessState.UP && !node.hung) {
             NodeView view = redis.view(node);
             lastView = Optional.of(view);
+            cluster.dataInvariants().read(view);
             data.look(view);
         }
         guard.look();

@@ -12,6 +12,8 @@ import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.Request;
+import io.slotkeeper.simulation.loss.Exemption;
+import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.machine.FakeNetwork;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -45,7 +47,7 @@ public class FakeCluster {
     private static final long HOUR_NANOS = 3_600_000_000_000L;
     private static final int TRACE_LINES = 120;
 
-    private final Histories histories = new Histories(this);
+    private final DataInvariants data = new DataInvariants(this);
     private final Invariants invariants = new Invariants(this);
     private final VirtualTime time = new VirtualTime(invariants::check);
     private final Ambush ambush = new Ambush();
@@ -62,6 +64,7 @@ public class FakeCluster {
     private final Map<String, FakeAgent> agentsByAddress = new HashMap<>();
     private final Map<NodeId, FakeAgent> agentsByNode = new HashMap<>();
     private Optional<List<String>> trace = Optional.empty();
+    private Exemptions exemptions = Exemptions.NONE;
     private long nextRequest = 1;
     private int readableLevel = RecordType.NEWEST_LEVEL;
 
@@ -270,8 +273,20 @@ public class FakeCluster {
         return invariants;
     }
 
-    public Histories histories() {
-        return histories;
+    public DataInvariants dataInvariants() {
+        return data;
+    }
+
+    /** Records that a check was waived, or a fault left out, because of a documented limit. */
+    public void exempt(Exemption exemption) {
+        if (exemptions.count(exemption) == 0) {
+            trace(() -> "EXEMPT " + exemption);
+            exemptions = exemptions.with(exemption);
+        }
+    }
+
+    public Exemptions exemptions() {
+        return exemptions;
     }
 
     /** Whose node it is, for people. */

@@ -173,7 +173,7 @@ public final class FakeCoordinator implements Effect.Handler {
                 && cluster.has(Flaw.PRIMARY_NOT_RECHECKED)) {
             deaf.put(elected.election().former(), elected.election().shard());
         }
-        cluster.histories().proposed(this, effect.record());
+        cluster.dataInvariants().proposed(this, effect.record());
         cluster.consensus().propose(this, effect.record());
     }
 

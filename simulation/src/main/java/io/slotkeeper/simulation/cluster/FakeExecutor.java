@@ -168,7 +168,7 @@ final class FakeExecutor {
                 return Result.FAILED;
             }
             guard.promoting(promote, command.guard());
-            cluster.histories().promoting(node(), command.guard());
+            cluster.dataInvariants().promoting(node(), command.guard());
         }
         if (node().hung) {
             return Result.UNKNOWN;

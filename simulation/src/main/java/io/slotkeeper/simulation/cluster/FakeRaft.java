@@ -259,9 +259,10 @@ public final class FakeRaft implements FakeConsensus {
         outcomes.add(outcome);
         if (outcome != null) {
             cluster.trace(() -> "the log has " + entry.record().orElseThrow());
+            ClusterState before = state;
             state = outcome.state();
             cluster.invariants().committed(state.map());
-            cluster.histories().committed(entry.record().orElseThrow(), outcome);
+            cluster.dataInvariants().committed(entry.record().orElseThrow(), before, outcome);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
+import static io.slotkeeper.simulation.machine.InvariantViolation.require;
+
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
@@ -10,14 +12,12 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.simulation.machine.InvariantViolation;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.scenario.Storm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * What must hold after every step (docs/simulator.md).
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * 2  epochs and version never go back, for any coordinator               at every change of a map
  * 3  every slot has one shard                                            at every change of the map
  * 4  what is ordered, and what coordinators hold, is committed           at every order, at every change of a map
- * 5  6  see {@link Histories}                                            at every write and promotion
+ * 5  6  see {@link DataInvariants}                                       at every write and promotion
  * 7  see {@link Storm}                                                   at the end
  * </pre>
  */
@@ -131,12 +131,6 @@ public final class Invariants {
                     election != null && election.epoch() == Rank.count(guard.epoch()),
                     () -> "no election is open for " + sent + ": " + election);
             require(guard.notAfterNanos() < Long.MAX_VALUE, () -> "no deadline in " + sent);
-        }
-    }
-
-    public static void require(boolean holds, Supplier<String> otherwise) {
-        if (!holds) {
-            throw new InvariantViolation(otherwise.get());
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.slotkeeper.simulation.cluster;
 
-import static io.slotkeeper.simulation.cluster.Invariants.require;
+import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Order;
@@ -68,5 +69,26 @@ final class MovedKeys {
                 () -> "the last copies of moved keys are deleted: "
                         + cluster.nameOf(cluster.redis().node(purge.owner())) + " never got those of slots "
                         + purge.slots());
+    }
+
+    /** Redis deletes the keys of a slot that it loses, so the source of a move must not win its slots back from the target. */
+    void checkNotWonBack(FakeNode loser, FakeNode winner) {
+        cluster.consensus().state().operations().windows().forEach(window -> checkNotWonBack(window, loser, winner));
+    }
+
+    private void checkNotWonBack(MoveWindow window, FakeNode loser, FakeNode winner) {
+        SlotMap map = cluster.map();
+        SlotSet lost = window.move().slots().intersect(loser.slots).intersect(winner.slots);
+        boolean back = !window.isOpen()
+                && map.shard(window.move().to())
+                        .filter(to -> to.primary().id().equals(loser.id))
+                        .isPresent()
+                && map.shard(window.move().from())
+                        .flatMap(from -> from.node(winner.id))
+                        .isPresent();
+        require(
+                !back || lost.isEmpty(),
+                () -> cluster.nameOf(winner) + " wins slots " + lost + " back from " + cluster.nameOf(loser)
+                        + ", which has their keys by now");
     }
 }

@@ -1,10 +1,19 @@
 package io.slotkeeper.simulation.machine;
 
+import java.util.function.Supplier;
+
 /** An invariant of docs/simulator.md does not hold in a simulation. */
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public InvariantViolation(String message) {
         super(message);
+    }
+
+    /** Throws a violation with that message unless the condition holds. */
+    public static void require(boolean holds, Supplier<String> otherwise) {
+        if (!holds) {
+            throw new InvariantViolation(otherwise.get());
+        }
     }
 }

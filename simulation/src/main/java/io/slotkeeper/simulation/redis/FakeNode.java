@@ -228,6 +228,10 @@ public final class FakeNode {
         return passesForPrimary ? Optional.empty() : primary;
     }
 
+    public boolean isPrimary() {
+        return role == NodeRole.PRIMARY;
+    }
+
     public boolean isUp() {
         return up;
     }

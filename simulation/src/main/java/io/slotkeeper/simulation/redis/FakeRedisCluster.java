@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * what it was told over connections that work.
  */
 public final class FakeRedisCluster {
+    /** What a written key adds to the replication offset. */
+    public static final long BYTES_PER_KEY = 10;
+
     /** A replica that says nothing is missed after so long, as with {@code min-replicas-max-lag} 1. */
     private static final long IN_TIME_NANOS = 1_600_000_000L;
 
@@ -43,7 +46,7 @@ public final class FakeRedisCluster {
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean fencesLeak;
-    private boolean startsMayLose;
+    private boolean startsDuringOtherFault;
     private Release release = Release.REDIS_7_0;
 
     /** Hears of what the history of a shard is made of. */
@@ -60,8 +63,8 @@ public final class FakeRedisCluster {
         /** A node has a new config epoch, and so a stronger claim. */
         default void raised(FakeNode node) {}
 
-        /** A node has started without some of its data; whether that may be the end of them. */
-        default void forgot(FakeNode node, boolean mayBeLost) {}
+        /** A node has started without some of the writes that it held; see {@link #startsDuringOtherFault}. */
+        default void restartedWithLess(FakeNode node, boolean duringOtherFault) {}
 
         /** A full copy is about to replace what a replica holds. */
         default void overwrites(FakeNode primary, FakeNode replica) {}
@@ -90,9 +93,9 @@ public final class FakeRedisCluster {
         replication.listen(other);
     }
 
-    /** Whether nobody can be asked to save what a node lacks that starts from now on. */
-    public void startsMayLose(boolean may) {
-        startsMayLose = may;
+    /** Whether something else is wrong with the cluster when the next nodes start. */
+    public void startsDuringOtherFault(boolean during) {
+        startsDuringOtherFault = during;
     }
 
     /** A mistake: nodes that start feed their replicas at once. */
@@ -171,7 +174,7 @@ public final class FakeRedisCluster {
             return false;
         }
         node.keys += keys;
-        replication.wrote(node, keys * 10);
+        replication.wrote(node, keys * BYTES_PER_KEY);
         node.data = new Write(node.data);
         listener.acknowledged(node, node.data);
         replication.replicate();
@@ -261,7 +264,7 @@ public final class FakeRedisCluster {
         FakeNodeTables.claimWhatIsNobodys(node, node.disk.slots(node));
         replication.load(node);
         if (empty || !Write.holds(node.data, held)) {
-            listener.forgot(node, startsMayLose);
+            listener.restartedWithLess(node, startsDuringOtherFault);
         }
         gossip.afterStart();
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.cluster.Invariants.require;
+import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.context.Bans;
@@ -70,7 +70,7 @@ final class Aftermath {
         restartAgents();
         awaitWrites();
         heal();
-        cluster.histories().checkEnd();
+        cluster.dataInvariants().checkEnd();
     }
 
     /** Whoever has died, or was dismissed in favour of the process before it. */
@@ -93,7 +93,7 @@ final class Aftermath {
             if (isUndecided(shard)) {
                 // No replica may take over for seconds, and an agent that starts with its node fences nothing:
                 // docs/design/slots.md.
-                cluster.redis().startsMayLose(true);
+                cluster.redis().startsDuringOtherFault(true);
                 start(shard);
             } else if (shard.nodes().noneMatch(node -> isOfUse(shard, node))
                     || isUntold(shard)
@@ -176,9 +176,9 @@ final class Aftermath {
         for (Shard shard : cluster.map().shards()) {
             if (status.contains("`slotkeeper failover " + shard.id() + " --to ")) {
                 boolean either = status.contains("`slotkeeper failover " + shard.id() + "`");
-                boolean primary = !either || cluster.histories().holdsMost(shard);
+                boolean primary = !either || cluster.dataInvariants().checker().holdsMost(shard);
                 if (primary) {
-                    cluster.histories().chosen(shard.id(), node(shard));
+                    cluster.dataInvariants().checker().onOperatorChoice(node(shard));
                 }
                 cluster.request(new PromotionRequest(
                         ElectionKind.FAILOVER,
@@ -300,6 +300,7 @@ final class Aftermath {
                 && status.shards().stream()
                         .flatMap(shard -> shard.findings().stream())
                         .noneMatch(finding -> UNSETTLED.contains(finding.code()))
+                && cluster.map().shards().stream().noneMatch(shard -> node(shard).syncHeld)
                 && SlotFaults.isSettled(cluster);
     }
 

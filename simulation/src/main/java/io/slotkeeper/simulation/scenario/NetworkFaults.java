@@ -76,7 +76,7 @@ final class NetworkFaults {
     }
 
     private static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
-        if (!storm.mayDisturb()) {
+        if (!storm.admitsDisturbance()) {
             return "";
         }
         FakeNetwork network = storm.cluster().network();

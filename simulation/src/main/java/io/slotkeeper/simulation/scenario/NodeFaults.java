@@ -28,7 +28,7 @@ final class NodeFaults {
     /** Nobody says that the node is dead, and somebody answers at its address: until its shard takes writes, see {@link Aftermath}. */
     static String loseHost(Storm storm, Fault fault) {
         FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
-        if (!agent.isRunning() || !storm.mayDisturb()) {
+        if (!agent.isRunning() || !storm.admitsDisturbance()) {
             return "";
         }
         agent.stop();
@@ -44,10 +44,10 @@ final class NodeFaults {
             return "";
         }
         FakeAgent agent = down.get(fault.first() % down.size());
-        if (!storm.mayReturn(agent)) {
+        if (agent.node().usurped) {
             return "";
         }
-        storm.cluster().redis().startsMayLose(!isSafeToEmpty(storm, agent, fault));
+        storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
         storm.cluster().start(agent, false);
         return "the node of " + agent.name() + " starts";
     }
@@ -78,19 +78,19 @@ final class NodeFaults {
 
     /** Its data files are replaced by the copy that somebody has kept. */
     static String restore(Storm storm, FakeAgent agent, Fault fault) {
-        if (!storm.mayReturn(agent)) {
+        if (agent.node().usurped) {
             return "";
         }
-        storm.cluster().redis().startsMayLose(!isSafeToEmpty(storm, agent, fault));
+        storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
         storm.cluster().restoreUnseen(agent);
         return "the node of " + agent.name() + " restarts with an older copy of its data";
     }
 
     private static String restart(Storm storm, FakeAgent agent, boolean empty, Fault fault) {
-        if (!storm.mayReturn(agent)) {
+        if (agent.node().usurped) {
             return "";
         }
-        storm.cluster().redis().startsMayLose(!isSafeToEmpty(storm, agent, fault));
+        storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
         storm.cluster().restartUnseen(agent, empty);
         return "the node of " + agent.name() + " restarts" + (empty ? " without its data" : "");
     }
@@ -105,7 +105,7 @@ final class NodeFaults {
 
     private static String hang(Storm storm, FakeAgent agent, boolean visibly, Fault fault) {
         FakeNode node = agent.node();
-        if (!node.up || node.hung || !storm.mayDisturb()) {
+        if (!node.up || node.hung || !storm.admitsDisturbance()) {
             return "";
         }
         if (visibly) {

@@ -27,7 +27,7 @@ final class ProcessFaults {
     static String pauseAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         long millis = fault.lastsMillis();
-        if (agent.node().role == NodeRole.PRIMARY && !storm.holdStillFor(millis + SETTLE_MILLIS)) {
+        if (agent.node().role == NodeRole.PRIMARY && !storm.admitsAbsentAgent(millis + SETTLE_MILLIS)) {
             millis = millis % SHORT_PAUSE_MILLIS;
         }
         agent.process().pause(millis);
@@ -58,7 +58,7 @@ final class ProcessFaults {
     static String killAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         boolean primary = agent.node().role == NodeRole.PRIMARY;
-        if (!agent.isRunning() || (primary && !storm.holdStillFor(fault.lastsMillis() + SETTLE_MILLIS))) {
+        if (!agent.isRunning() || (primary && !storm.admitsAbsentAgent(fault.lastsMillis() + SETTLE_MILLIS))) {
             return "";
         }
         agent.stop();

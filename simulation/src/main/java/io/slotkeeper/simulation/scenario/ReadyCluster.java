@@ -84,8 +84,7 @@ final class ReadyCluster {
         FakeRaft raft = (FakeRaft) cluster.consensus();
         raft.stepDownMicros(setup.stepDownMicros());
         raft.begin(records());
-        cluster.histories().begin();
-        cluster.redis().listen(cluster.histories());
+        cluster.dataInvariants().begin();
         cluster.redis().lag(setup.weather().lagMicros());
         cluster.redis().gossipSoon();
         return cluster;

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.machine.InvariantViolation;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -25,12 +26,19 @@ public final class Simulator {
      *
      * @param violation what did not hold; empty when everything did
      * @param acknowledged writes that clients were promised
-     * @param lost acknowledged writes that failovers lost and reported
+     * @param lost acknowledged writes that are missing at the end
      * @param promotions epochs that all shards have gone through
      * @param millis of virtual time
+     * @param exemptions the documented limits that applied
      */
     public record Outcome(
-            long seed, Optional<String> violation, long acknowledged, long lost, long promotions, long millis) {}
+            long seed,
+            Optional<String> violation,
+            long acknowledged,
+            long lost,
+            long promotions,
+            long millis,
+            Exemptions exemptions) {}
 
     /** The product as it is. */
     public Simulator() {
@@ -64,12 +72,13 @@ public final class Simulator {
         return new Outcome(
                 scenario.seed(),
                 violation,
-                cluster.histories().acknowledged(),
-                cluster.histories().lost(),
+                cluster.dataInvariants().checker().acknowledged(),
+                cluster.dataInvariants().checker().lost(),
                 cluster.map().shards().stream()
                         .mapToLong(shard -> shard.epoch() - 1)
                         .sum(),
-                (long) cluster.time().millis());
+                (long) cluster.time().millis(),
+                cluster.exemptions());
     }
 
     /** What happened in the run of a seed, line by line, and how it ended. */
@@ -101,7 +110,8 @@ public final class Simulator {
     private String trace(Scenario scenario) {
         Storm storm = new Storm(scenario, flaws, true);
         Optional<RuntimeException> violation = violation(storm);
-        return scenario + "\n" + String.join("\n", storm.cluster().traceLines()) + "\n"
+        return scenario + "\n" + String.join("\n", storm.cluster().traceLines()) + "\nexemptions: "
+                + storm.cluster().exemptions() + "\n"
                 + violation.map(Simulator::text).map(v -> "VIOLATED: " + v).orElse("nothing is violated");
     }
 

@@ -8,6 +8,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.machine.FakeNetwork;
 import io.slotkeeper.simulation.machine.InvariantViolation;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -191,14 +192,30 @@ public final class Storm {
         }));
     }
 
-    /** Whether faults may happen that a primary's agent would have to answer. */
-    boolean mayDisturb() {
-        return cluster.nanos() >= stillUntilNanos;
+    /** Whether a fault may strike that a primary's agent would have to answer. If not, the caller skips it, and that is counted. */
+    boolean admitsDisturbance() {
+        if (isHeldStill()) {
+            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
+        }
+        return !isHeldStill();
+    }
+
+    /** Whether a primary's agent may be absent for so long. If not, the caller skips or shortens its fault, and that is counted. */
+    boolean admitsAbsentAgent(long millis) {
+        boolean admitted = holdStillFor(millis);
+        if (!admitted) {
+            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
+        }
+        return admitted;
+    }
+
+    private boolean isHeldStill() {
+        return cluster.nanos() < stillUntilNanos;
     }
 
     /** Keeps everything else in order for so long, if it is in order now. Returns whether it is. */
     boolean holdStillFor(long millis) {
-        boolean inOrder = mayDisturb()
+        boolean inOrder = !isHeldStill()
                 && cluster.network().isWhole()
                 && cluster.allActive()
                 && agents.stream().noneMatch(a -> !a.node().up || a.node().hung || isDeposed(a.node()));
@@ -206,20 +223,6 @@ public final class Storm {
             stillUntilNanos = cluster.nanos() + millis * 1_000_000;
         }
         return inOrder;
-    }
-
-    /**
-     * Whether the node may start now. A primary without an agent is guarded by nobody: the gap of docs/safety.md. A former primary
-     * that no leader hears of may win by the config epoch of another shard: a limit of docs/design/failover.md.
-     */
-    boolean mayReturn(FakeAgent agent) {
-        if (agent.node().usurped) {
-            return false;
-        }
-        boolean heard = raft.isLed()
-                && cluster.network()
-                        .connectsBothWays(agent.name(), cluster.leader().name());
-        return agent.node().role == NodeRole.REPLICA || (agent.isRunning() && (heard || !isDeposed(agent.node())));
     }
 
     /** It has not heard yet that another one was promoted. */
@@ -239,7 +242,7 @@ public final class Storm {
         return alone
                 && unfinished.isEmpty()
                 && !cluster.ambush().isLaid()
-                && mayDisturb()
+                && !isHeldStill()
                 && cluster.network().isWhole()
                 && cluster.allActive()
                 && !isUnderMaintenance()

@@ -1,7 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -22,7 +21,7 @@ public final class FakeLog implements FakeConsensus {
 
     private final VirtualTime time;
     private final FakeCodec codec;
-    private final Consumer<SlotMap> listener;
+    private final FakeCluster cluster;
     private final List<FakeCoordinator> coordinators = new ArrayList<>();
     private final List<FakeCoordinator> unaware = new ArrayList<>();
     private final List<SlotMapRecord> records = new ArrayList<>();
@@ -34,10 +33,10 @@ public final class FakeLog implements FakeConsensus {
 
     private record Failure(Predicate<SlotMapRecord> which, boolean committedAnyway) {}
 
-    FakeLog(VirtualTime time, FakeCodec codec, Consumer<SlotMap> listener) {
-        this.listener = listener;
-        this.time = time;
-        this.codec = codec;
+    FakeLog(FakeCluster cluster) {
+        this.cluster = cluster;
+        this.time = cluster.time();
+        this.codec = cluster.codec();
     }
 
     void add(FakeCoordinator coordinator) {
@@ -134,8 +133,10 @@ public final class FakeLog implements FakeConsensus {
         SlotMapRecord decoded = codec.coded(record);
         records.add(decoded);
         ApplyOutcome outcome = decoded.applyTo(state);
+        ClusterState before = state;
         state = outcome.state();
-        listener.accept(state.map());
+        cluster.invariants().committed(state.map());
+        cluster.dataInvariants().committed(decoded, before, outcome);
         coordinators.stream()
                 .filter(c -> !unaware.contains(c))
                 .forEach(c -> c.step(new ControlEvent.RecordApplied(decoded, outcome)));

@@ -48,7 +48,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     private StagedCluster(ControlOptions options, ControlOptions ofSecond) {
-        super(options, cluster -> new FakeLog(cluster.time(), cluster.codec(), cluster.invariants()::committed));
+        super(options, FakeLog::new);
         log().add(addCoordinator(0));
         log().add(addCoordinator(ofSecond, 0));
         log().elect(coordinators().get(0));

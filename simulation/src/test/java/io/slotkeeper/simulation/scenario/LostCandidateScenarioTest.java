@@ -47,7 +47,6 @@ class LostCandidateScenarioTest {
     @Test
     void aCandidateThatIsBackAtOnceDoesNotBringItsDataBackEither() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        cluster.redis().startsMayLose(false);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
         request(cluster, ElectionKind.SWITCHOVER, 1000);

@@ -40,7 +40,7 @@ class RestartedPrimaryScenarioTest {
                 .singleElement()
                 .asString()
                 .contains("It has " + saved + " keys, and had " + (saved + 50))
-                .endsWith("the " + missing + " bytes of its replication stream after its last dump are lost.");
+                .contains("the " + missing + " bytes of its replication stream after its last RDB are lost.");
     }
 
     @Test

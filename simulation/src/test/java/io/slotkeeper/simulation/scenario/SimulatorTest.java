@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.EnumSet;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,26 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeds, each of which is a whole run of a cluster with faults. {@code slotkeeper bench simulate} runs a million. */
 class SimulatorTest {
-    private static final long FIXED = 300;
-
-    /** Fresh ones in every build; the base is printed, and can be given to run the same ones again. */
-    private static final long FRESH = Long.getLong("slotkeeper.seeds", 300);
-
-    private static final long BASE = Long.getLong("slotkeeper.seed", new Random().nextInt(1_000_000_000));
-
     private final Simulator simulator = new Simulator();
     private final Simulator withDataFaults = new Simulator(EnumSet.noneOf(Flaw.class), true);
-
-    @Test
-    void fixedSeedsViolateNothing() {
-        run(simulator, 0, FIXED);
-    }
-
-    /** Nodes that come back with old data, links that break, copies that stop half-way, full disks. */
-    @Test
-    void fixedSeedsWithDataFaultsViolateNothing() {
-        run(withDataFaults, 0, FIXED);
-    }
 
     /** Each of them once broke an invariant, and does so without its remedy for as long as its run stays the same. */
     @ParameterizedTest
@@ -56,24 +37,6 @@ class SimulatorTest {
 
     private static Scenario onRedis7(Scenario scenario) {
         return scenario.with(scenario.setup().with(Release.REDIS_7_0));
-    }
-
-    @Test
-    void freshSeedsViolateNothing() {
-        System.out.println("seeds from " + BASE + " on; the same again: -Dslotkeeper.seed=" + BASE);
-        run(simulator, BASE, FRESH);
-    }
-
-    private static void run(Simulator simulator, long from, long count) {
-        long promotions = 0;
-        for (long seed = from; seed < from + count; seed++) {
-            Simulator.Outcome outcome = simulator.run(seed);
-            promotions += outcome.promotions();
-            if (outcome.violation().isPresent()) {
-                throw new AssertionError(simulator.explain(seed));
-            }
-        }
-        assertThat(promotions).as("promotions of all runs").isGreaterThan(count / 3);
     }
 
     @Test

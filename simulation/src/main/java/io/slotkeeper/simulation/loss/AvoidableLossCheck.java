@@ -1,0 +1,144 @@
+package io.slotkeeper.simulation.loss;
+
+import static io.slotkeeper.simulation.machine.InvariantViolation.require;
+
+import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.Write;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Losses that are violations even if the product reports them. A write is <em>protected</em> until an election or the operator chooses a data
+ * set that lacks it.
+ *
+ * <pre>
+ * a switchover         loses no write that the old primary holds
+ * a full sync          does not overwrite the last copy of a protected write
+ * a restarted primary  does not serve without a protected write that another node holds
+ * </pre>
+ */
+final class AvoidableLossCheck {
+    private final CheckedCluster cluster;
+    private final WriteLedger ledger;
+    private final List<Choice> choices = new ArrayList<>();
+    /** Nodes whose data set came from their own disk and lacks writes that they held before. */
+    private final Set<FakeNode> restartedWithLess = new HashSet<>();
+    /** Those of them that restarted while something else was wrong. */
+    private final Set<FakeNode> restartedDuringFault = new HashSet<>();
+
+    private record Choice(String shard, Write data, long nanos) {}
+
+    AvoidableLossCheck(CheckedCluster cluster, WriteLedger ledger) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+    }
+
+    /** The shard continues with the data of this node, by an election or at the operator's request. */
+    void chosen(FakeNode node) {
+        choices.add(new Choice(cluster.shardOf(node), node.data, cluster.nanos()));
+    }
+
+    void promoted(FakeNode node) {
+        restartedWithLess.remove(node);
+    }
+
+    void restartedWithLess(FakeNode node, boolean duringOtherFault) {
+        restartedWithLess.add(node);
+        if (duringOtherFault) {
+            restartedDuringFault.add(node);
+        } else {
+            restartedDuringFault.remove(node);
+        }
+    }
+
+    void checkSwitchover(FakeNode candidate, FakeNode former) {
+        String shard = cluster.shardOf(candidate);
+        Write due = Write.common(ledger.served(shard), former.up ? former.data : former.held);
+        require(
+                Write.holds(candidate.data, due) || isExempt(shard, due, Optional.empty()),
+                () -> "a switchover of " + shard + " to " + cluster.nameOf(candidate) + " loses acknowledged writes");
+    }
+
+    void checkFullSync(FakeNode primary, FakeNode replica) {
+        String shard = cluster.shardOf(replica);
+        newestProtected(shard, replica.data, primary.data)
+                .filter(write -> !isHeldByAnother(write, replica))
+                .ifPresent(write -> require(
+                        isExempt(shard, write, exemptionForSync(primary, replica)),
+                        () -> "a full sync from " + cluster.nameOf(primary) + " overwrites " + write + " of " + shard
+                                + ", which only " + cluster.nameOf(replica) + " holds"));
+    }
+
+    private Optional<Exemption> exemptionForSync(FakeNode primary, FakeNode replica) {
+        if (replica.link.synced) {
+            return Optional.empty();
+        }
+        if (!cluster.keepsLineage()) {
+            return Optional.of(Exemption.NO_LINEAGE);
+        }
+        return primary.lineage.last().equals(replica.lineage.last())
+                ? Optional.of(Exemption.SAME_LINEAGE_NOTE)
+                : Optional.empty();
+    }
+
+    void checkServing(Rollback rollback) {
+        FakeNode node = rollback.node();
+        if (!restartedWithLess.contains(node)) {
+            return;
+        }
+        rollback.dropped().stream()
+                .filter(write -> isProtected(rollback.shard(), write) && isHeldByAnother(write, node))
+                .findFirst()
+                .ifPresent(write -> require(
+                        isExempt(rollback.shard(), write, exemptionForServing(node)),
+                        () -> cluster.nameOf(node) + " has restarted and serves " + rollback.shard() + " without "
+                                + write + ", which another node holds"));
+    }
+
+    private Optional<Exemption> exemptionForServing(FakeNode node) {
+        if (!cluster.keepsLineage()) {
+            return Optional.of(Exemption.NO_LINEAGE);
+        }
+        return restartedDuringFault.contains(node)
+                ? Optional.of(Exemption.RESTART_DURING_OTHER_FAULT)
+                : Optional.empty();
+    }
+
+    private boolean isExempt(String shard, Write write, Optional<Exemption> otherwise) {
+        Optional<Exemption> exemption =
+                cluster.hadNoSlotsSince(shard, ledger.acknowledgement(write).nanos())
+                        ? Optional.of(Exemption.SLOTS_MOVED_AWAY)
+                        : otherwise;
+        exemption.ifPresent(cluster::exempt);
+        return exemption.isPresent();
+    }
+
+    /** The newest protected write that one data set holds and the other lacks. */
+    private Optional<Write> newestProtected(String shard, Write data, Write other) {
+        Write common = Write.common(data, other);
+        for (Write write = data; write != common; write = write.before()) {
+            if (isProtected(shard, write)) {
+                return Optional.of(write);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isProtected(String shard, Write write) {
+        long acknowledged = ledger.acknowledgement(write).nanos();
+        return choices.stream()
+                .filter(choice -> choice.shard.equals(shard) && choice.nanos >= acknowledged)
+                .allMatch(choice -> Write.holds(choice.data, write));
+    }
+
+    /** In memory or on disk. */
+    private boolean isHeldByAnother(Write write, FakeNode except) {
+        return cluster.nodes().stream()
+                .filter(node -> node != except)
+                .anyMatch(node -> (node.up && Write.holds(node.data, write))
+                        || Write.holds(node.disk.read(node).data(), write));
+    }
+}

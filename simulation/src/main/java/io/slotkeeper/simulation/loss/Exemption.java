@@ -1,0 +1,24 @@
+package io.slotkeeper.simulation.loss;
+
+/** A documented limit of the product or of the model, under which a check does not apply. Every run counts and prints its exemptions. */
+public enum Exemption {
+    SLOTS_MOVED_AWAY("a shard gave away all its slots, and the model does not follow single writes into other shards"),
+    RESTART_DURING_OTHER_FAULT(
+            "a primary restarted during another fault, and served old data before it was compared with the other nodes"),
+    SAME_LINEAGE_NOTE(
+            "primary and replica both restarted, from files that were written between the same two lineage notes"),
+    NO_LINEAGE("a primary of Redis 6.2, which stores no lineage, restarted and its data was kept"),
+    AGENT_DOWN_DURING_FAULT(
+            "a fault was skipped or shortened, because a primary's agent would have been down during another fault");
+
+    private final String description;
+
+    Exemption(String description) {
+        this.description = description;
+    }
+
+    /** When it applies, and what is not checked then. */
+    public String description() {
+        return description;
+    }
+}

@@ -1,0 +1,138 @@
+package io.slotkeeper.simulation.loss;
+
+import static io.slotkeeper.simulation.machine.InvariantViolation.require;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.record.ElectionAborted;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.simulation.loss.ReportedLossCheck.SilentLoss;
+import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.Write;
+import java.util.Collection;
+
+/**
+ * Checks invariants 5 and 6 of docs/simulator.md. {@link ReportedLossCheck} has the rule that every loss is reported, and
+ * {@link AvoidableLossCheck} the losses that must not happen at all. A method that finds a violation throws {@code InvariantViolation}.
+ */
+public final class LossChecker {
+    private final CheckedCluster cluster;
+    private final WriteLedger ledger = new WriteLedger();
+    private final LossReports reports = new LossReports();
+    private final AvoidableLossCheck avoidable;
+    private long lost;
+
+    public LossChecker(CheckedCluster cluster) {
+        this.cluster = cluster;
+        this.avoidable = new AvoidableLossCheck(cluster, ledger);
+    }
+
+    /** Counts what the primaries hold now as acknowledged. */
+    public void begin(Collection<Shard> shards) {
+        for (Shard shard : shards) {
+            ledger.begin(shard.id(), node(shard.primary().id()), cluster.nanos());
+        }
+    }
+
+    /** The number of acknowledged writes. */
+    public long acknowledged() {
+        return ledger.size();
+    }
+
+    /** The number of acknowledged writes that {@link #checkEnd} found missing. */
+    public long lost() {
+        return lost;
+    }
+
+    public void onAcknowledged(FakeNode node, Write write) {
+        ledger.acknowledge(cluster.shardOf(node), node, write, cluster.nanos()).ifPresent(avoidable::checkServing);
+    }
+
+    /** A leader proposes an election; the newest state of the old primary that it knows was read at that time. */
+    public void onElectionProposed(Election election, long heartbeatNanos) {
+        reports.estimated(election, heartbeatNanos);
+    }
+
+    /** A record was committed and accepted in that state. */
+    public void onCommitted(SlotMapRecord record, ClusterState before) {
+        reports.committed(record, before, cluster.nanos());
+        if (record instanceof PrimaryElected elected
+                && node(elected.election().candidate()).isPrimary()) {
+            // The map follows a promotion that has happened already.
+            avoidable.chosen(node(elected.election().candidate()));
+        } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
+            avoidable.chosen(node(before.elections().get(aborted.shard()).former()));
+        }
+    }
+
+    public void onPromoted(Election election, FakeNode node) {
+        avoidable.promoted(node);
+        if (election.kind() == ElectionKind.SWITCHOVER) {
+            avoidable.checkSwitchover(node, node(election.former()));
+        } else {
+            avoidable.chosen(node);
+        }
+    }
+
+    /** The operator has chosen the data of this node. */
+    public void onOperatorChoice(FakeNode node) {
+        avoidable.chosen(node);
+    }
+
+    public void onRestartWithLess(FakeNode node, boolean duringOtherFault) {
+        avoidable.restartedWithLess(node, duringOtherFault);
+    }
+
+    /** A full sync is about to replace writes that the primary lacks. */
+    public void onOverwrite(FakeNode primary, FakeNode replica) {
+        avoidable.checkFullSync(primary, replica);
+    }
+
+    /** Whether no replica of a shard holds more of the data set that clients saw last than its primary does. */
+    public boolean holdsMost(Shard shard) {
+        long held = servedWritesOn(shard, shard.primary().id());
+        return shard.replicas().stream().allMatch(replica -> servedWritesOn(shard, replica.id()) <= held);
+    }
+
+    private long servedWritesOn(Shard shard, NodeId node) {
+        Write common = Write.common(node(node).data, ledger.served(shard.id()));
+        return common == null ? 0 : common.number();
+    }
+
+    /** Checks that the product has reported every acknowledged write that the primaries lack now. */
+    public void checkEnd(Collection<Shard> shards) {
+        for (Shard shard : shards) {
+            FakeNode primary = node(shard.primary().id());
+            ledger.serve(shard.id(), primary, primary.data, cluster.nanos());
+        }
+        ReportedLossCheck check = new ReportedLossCheck(ledger, reports);
+        lost = check.missing();
+        check.silentLosses().forEach(this::requireExempt);
+    }
+
+    private void requireExempt(SilentLoss loss) {
+        Rollback rollback = loss.rollback();
+        Write newest = loss.writes().get(0);
+        require(
+                cluster.hadNoSlotsSince(
+                        rollback.shard(), ledger.acknowledgement(newest).nanos()),
+                () -> "a loss is not reported: " + cluster.nameOf(rollback.node()) + " serves " + rollback.shard()
+                        + " from " + rollback.nanos() / 1_000_000 + " ms on without "
+                        + loss.writes().size()
+                        + " acknowledged writes, up to " + newest + " of "
+                        + cluster.nameOf(ledger.acknowledgement(newest).node()) + " at "
+                        + ledger.acknowledgement(newest).nanos() / 1_000_000 + " ms");
+        cluster.exempt(Exemption.SLOTS_MOVED_AWAY);
+    }
+
+    private FakeNode node(NodeId id) {
+        return cluster.nodes().stream()
+                .filter(node -> node.id.equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+}

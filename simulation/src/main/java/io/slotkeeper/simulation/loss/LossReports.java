@@ -1,0 +1,70 @@
+package io.slotkeeper.simulation.loss;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.record.ElectionAborted;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.record.SlotMapRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the committed history as an operator would, and collects the entries that report a loss (docs/safety.md, "How losses are reported"). */
+final class LossReports {
+    private static final Set<String> LOSS_CODES = Set.of("PRIMARY_RESTARTED", "PRIMARY_KEPT", "WRITES_DISCARDED");
+
+    private final List<LossReport> reports = new ArrayList<>();
+    private final Map<Election, Long> estimateNanos = new HashMap<>();
+
+    /** A leader proposes an election, and estimates the loss from a heartbeat of the old primary that was taken at that time. */
+    void estimated(Election election, long heartbeatNanos) {
+        estimateNanos.putIfAbsent(election, heartbeatNanos);
+    }
+
+    /** A record was committed and accepted in that state. */
+    void committed(SlotMapRecord record, ClusterState before, long nanos) {
+        if (record instanceof PrimaryActivated activated) {
+            Election election = before.elections().get(activated.shard());
+            if (election.kind() == ElectionKind.FAILOVER) {
+                reports.add(new LossReport(
+                        election.shard(),
+                        nanos,
+                        nodesOf(election),
+                        activated.figures().get("estimatedLossBytes"),
+                        estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
+            }
+        } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
+            // Only writes of the candidate are meant, and those came after the election.
+            Election election = before.elections().get(aborted.shard());
+            reports.add(new LossReport(
+                    election.shard(),
+                    nanos,
+                    nodesOf(election),
+                    0,
+                    estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
+        } else if (record instanceof DecisionNoted note && LOSS_CODES.contains(note.code())) {
+            reports.add(new LossReport(note.shard(), nanos, nodesIn(note.text(), before), LossReport.UNKNOWN, nanos));
+        }
+    }
+
+    private static Set<NodeId> nodesOf(Election election) {
+        return Set.copyOf(List.of(election.former(), election.candidate()));
+    }
+
+    private static Set<NodeId> nodesIn(String text, ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> text.contains(node.label()))
+                .map(node -> node.id())
+                .collect(Collectors.toSet());
+    }
+
+    List<LossReport> about(Rollback rollback) {
+        return reports.stream().filter(report -> report.isAbout(rollback)).toList();
+    }
+}

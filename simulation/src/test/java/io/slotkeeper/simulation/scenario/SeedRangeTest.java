@@ -1,0 +1,53 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.loss.Exemptions;
+import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs fixed ranges of seeds. {@code .ci/release seeds} runs fresh ones, and {@code slotkeeper bench simulate} any range. */
+class SeedRangeTest {
+    private static final long QUICK = 50;
+
+    @Test
+    void firstSeedsViolateNothing() {
+        run(false, 0, QUICK);
+    }
+
+    @Test
+    void firstSeedsWithDataFaultsViolateNothing() {
+        run(true, 0, QUICK);
+    }
+
+    @Test
+    @Tag("full")
+    void moreSeedsViolateNothing() {
+        run(false, QUICK, 550);
+    }
+
+    @Test
+    @Tag("full")
+    void moreSeedsWithDataFaultsViolateNothing() {
+        run(true, QUICK, 2000);
+    }
+
+    private static void run(boolean dataFaults, long from, long count) {
+        Simulator simulator = new Simulator(EnumSet.noneOf(Flaw.class), dataFaults);
+        long promotions = 0;
+        Exemptions exemptions = Exemptions.NONE;
+        for (long seed = from; seed < from + count; seed++) {
+            Simulator.Outcome outcome = simulator.run(seed);
+            if (outcome.violation().isPresent()) {
+                throw new AssertionError(simulator.explain(seed));
+            }
+            promotions += outcome.promotions();
+            exemptions = exemptions.plus(outcome.exemptions());
+        }
+        System.out.println(count + " seeds from " + from + (dataFaults ? " with data faults" : "") + "; exemptions: "
+                + exemptions);
+        assertThat(promotions).as("promotions of all runs").isGreaterThan(count / 3);
+    }
+}
