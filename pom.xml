@@ -46,6 +46,12 @@
     <it.forks>1</it.forks>
     <!-- The same for all other tests. -->
     <unit.forks>1</unit.forks>
+    <!-- The quick tier, as JUnit tag expressions; the profiles at the end select other tests. CONTRIBUTING.md describes the tiers. -->
+    <tier.unit-tests>!full</tier.unit-tests>
+    <tier.integration-tests>quick</tier.integration-tests>
+    <!-- Whether to skip the CDS archives (bench, and the JVMs of system tests) and the packages (dist). -->
+    <rehearsal.skip>true</rehearsal.skip>
+    <packages.skip>true</packages.skip>
     <!-- Most tests end before a compiler has earned what it costs; the modules that compute override it. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
     <!-- With its own limits for inlining it takes two fifths of their processor time. -->
@@ -458,6 +464,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <groups>${tier.unit-tests}</groups>
             <forkCount>${unit.forks}</forkCount>
             <argLine>${tests.jvm}</argLine>
             <excludes>
@@ -475,6 +482,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <groups>${tier.integration-tests}</groups>
             <forkCount>${it.forks}</forkCount>
             <argLine>${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -647,12 +655,102 @@
         <tests.common-pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8</tests.common-pool>
       </properties>
     </profile>
+    <!-- The full tier: every test that the quick tier leaves out. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <tier.unit-tests>full</tier.unit-tests>
+        <tier.integration-tests>!quick</tier.integration-tests>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
+    <!-- Both tiers in one run. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <tier.unit-tests/>
+        <tier.integration-tests/>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
+    <!-- Tests that are selected by name or by tag run whatever their tier is. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tier.unit-tests/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tier.integration-tests/>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>tagged-tests</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <tier.unit-tests>${groups}</tier.unit-tests>
+        <tier.integration-tests>${groups}</tier.integration-tests>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
+    <!-- A build without tests is meant for use, so it has archives and packages. -->
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>without-test-classes</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
+    </profile>
     <!-- Tests of the whole, for a quiet machine: with 1 s leases two busy cores still cause errors now and then while pods are rolled. -->
     <profile>
       <id>e2e</id>
       <modules>
         <module>e2e</module>
       </modules>
+      <properties>
+        <tier.unit-tests/>
+        <tier.integration-tests/>
+        <rehearsal.skip>false</rehearsal.skip>
+        <packages.skip>false</packages.skip>
+      </properties>
     </profile>
   </profiles>
 </project>

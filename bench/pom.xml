@@ -15,7 +15,6 @@
     <layer.may-use>io.slotkeeper:*</layer.may-use>
     <!-- Clusters of benchmarks have no precedence: beside the start of another one a primary may be fenced, which counts as an error. -->
     <it.forks>1</it.forks>
-    <rehearsal.skip>false</rehearsal.skip>
   </properties>
 
   <dependencies>

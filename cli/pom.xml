@@ -148,6 +148,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <systemPropertyVariables>
+            <slotkeeper.tests.skip-cds>${rehearsal.skip}</slotkeeper.tests.skip-cds>
+          </systemPropertyVariables>
           <excludes>
             <exclude>**/*$*</exclude>
             <!-- AllOnSharedClustersIT runs these. -->

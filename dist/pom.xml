@@ -13,7 +13,6 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <packages.skip>false</packages.skip>
   </properties>
 
   <dependencies>

@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An agent beside real Redis processes, of the installed version and of the embedded 6.2. */
+@Tag("quick")
 class AgentIT {
     /** The one of the machine, or that a property names; and the oldest that is supported. */
     static Stream<RedisBinary> binaries() {

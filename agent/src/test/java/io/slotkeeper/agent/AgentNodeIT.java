@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An agent process' parts in a real Hazelcast cluster of two. */
+@Tag("quick")
 class AgentNodeIT {
     @Test
     void joinsReportsObeysAndLeaves() {

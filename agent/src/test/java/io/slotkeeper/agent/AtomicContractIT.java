@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -28,6 +29,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * What an agent makes of the commands by which Valkey 9 moves slots, where no such server can be installed: a real server stands behind
  * a front that answers them as Valkey 9.1 does. {@link AtomicSlotsIT} has the real thing, {@link ImportContractIT} the command of Redis 8.4.
  */
+@Tag("quick")
 class AtomicContractIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-102,400");
 

@@ -19,12 +19,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Servers move whole slots by themselves, and are stopped in the middle. Needs Valkey 9.
  * What the agent sends to others is tested by {@link AtomicContractIT}.
  */
+@Tag("quick")
 class AtomicSlotsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299,400");
     private static final List<Integer> EACH = SLOTS.stream().boxed().toList();

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica that is told to take over while it reads nothing, as during a slow command or a fork. Node 1 follows node 0. */
+@Tag("quick")
 class BusyCandidateIT {
     /** Several reads of the server. More need not fit into the replica's socket, and the host of a dead process may drop the rest. */
     private static final int FEW_WRITES = 56;

@@ -9,9 +9,11 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An order to promote is for one process of a real server. */
+@Tag("quick")
 class ChosenProcessIT {
 
     @Test

@@ -20,10 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two claims of one shard's slots on real Redis processes, the younger of which nobody has heard of. */
+@Tag("quick")
 class ConfigEpochIT {
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();

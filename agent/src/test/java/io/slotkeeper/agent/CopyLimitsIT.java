@@ -19,11 +19,13 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Copies of slots meet servers that have no memory or no time for them. */
+@Tag("quick")
 class CopyLimitsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299");
     private static final CopyOrders COPY = CopyOrders.of(SLOTS);

@@ -9,9 +9,11 @@ import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Copies of slots meet the scripts and functions of clients. */
+@Tag("quick")
 class CopyScriptsIT {
     private static final String COUNTER = "{queue}:count";
     private static final CopyOrders COPY = CopyOrders.of(SlotSet.parse(Integer.toString(KeySlot.of(COUNTER))));

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Slots are copied, given away and deleted by orders alone, while clients read and write them. */
+@Tag("quick")
 class CopySlotsIT {
     static final String FUNCTION =
             "#!lua name=answers\nredis.register_function('answer', function(keys, args) return 42 end)";

@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The data of a real server says how old it is, whatever file it comes back from; and what keeps a replica from getting newer data. */
+@Tag("quick")
 class DataLineageIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code appendonly yes} is declared, and redis.conf does not have it: the server starts again without what its file holds. */
+@Tag("quick")
 class DeclaredAppendOnlyIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Declared APPENDS = Declared.NONE.with(Declared.APPEND_ONLY, Optional.of("yes"));

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A keeper that is told when to look, so that a look can meet the node at a bad moment. */
+@Tag("quick")
 class DeclaredKeeperIT {
     private static final Declared USER = Declared.NONE.with(Declared.USER + "app", Optional.of("on nopass +get ~*"));
 

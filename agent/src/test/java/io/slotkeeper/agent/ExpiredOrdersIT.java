@@ -14,9 +14,11 @@ import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Orders that come in time, to a node that stands still until they have expired. The leader may have decided otherwise by then. */
+@Tag("quick")
 class ExpiredOrdersIT {
     private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
 

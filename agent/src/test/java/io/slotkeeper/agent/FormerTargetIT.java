@@ -14,9 +14,11 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a former primary of Valkey from winning slots. Node 1 owns slot 8 and imports slot 7, with a key in each; node 3 follows it. */
+@Tag("quick")
 class FormerTargetIT {
     private static final SlotSet OWN = SlotSet.parse("8");
 

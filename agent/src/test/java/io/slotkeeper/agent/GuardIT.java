@@ -20,6 +20,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Leases, endorsements, fences and kills beside real redis-server processes. */
+@Tag("quick")
 class GuardIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 

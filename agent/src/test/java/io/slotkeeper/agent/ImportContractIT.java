@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -30,6 +31,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * What agents make of the command by which Redis 8.4 moves slots. They have never met such a server: real ones stand behind fronts that
  * answer {@code CLUSTER MIGRATION} as its source ({@code cluster_asm.c}) and its documentation say.
  */
+@Tag("quick")
 class ImportContractIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-102,400");
     private static final String ID = "24cf41718b20f7f05901743dffc40bc9b15db339";

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import redis.clients.jedis.Jedis;
  * A source gives a connection up when it gets no answer, and sends the keys again over another. What it had written to the first still arrives when
  * the network is back.
  */
+@Tag("quick")
 class ImportGateIT {
     private static AgentHarness harness;
     private static Jedis source;

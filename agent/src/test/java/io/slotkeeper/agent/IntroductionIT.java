@@ -9,8 +9,10 @@ import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("quick")
 class IntroductionIT {
     /** The first handshake makes them acquainted, and only a message after it tells of slots. */
     @Test

@@ -16,10 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rights that {@code docs/operations.md} names are enough for a user of the agents. */
+@Tag("quick")
 class LeastRightsIT {
     private static final String RIGHTS = "+asking +client +cluster +command +config +del +dump +exec +flushall"
             + " +info +memory +migrate +multi +ping +psync +pttl +readonly +replconf +restore-asking +select +unlink +wait";

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A script can end between two steps of an order. The refusals before must not pass for "no keys", "nothing differs" or "no primary". */
+@Tag("quick")
 class LongScriptIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-109");
 

@@ -26,11 +26,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Open slots and nodes without connection, as real Redis processes tell them, and how an agent ends them. */
+@Tag("quick")
 class LooseEndsIT {
     private static final int SLOT = KeySlot.of("foo");
     private static final int PURGES = 10;

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What servers show after a crash is not always what has happened. */
+@Tag("quick")
 class MisleadingServerIT {
     static Stream<RedisBinary> binaries() {
         return Stream.of(RedisBinary.find(), RedisBinary.embedded());

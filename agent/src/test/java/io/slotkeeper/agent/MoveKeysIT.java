@@ -23,9 +23,11 @@ import java.net.Socket;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys leave node 0 by {@code MIGRATE}. */
+@Tag("quick")
 class MoveKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("0-40");
     private static final int MOST_ORDERS = 200;

@@ -13,9 +13,11 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys in other databases than 0 count as keys. Slots are open from node 0 to node 1, whose clients use database 2. */
+@Tag("quick")
 class OtherDatabasesIT {
     private static final SlotSet SLOTS = SlotSet.parse("6-8");
     private static final String KEY = HashTags.forSlot(7);

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The password of a node is changed while its agent runs. */
+@Tag("quick")
 class PasswordRenewalIT {
     private static final String OLD = "old-for-test";
     private static final String NEW = "new-for-test";

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which slots a real replica takes when it is promoted, whatever gossip has told it, and when it is not promoted. */
+@Tag("quick")
 class PromoteIT {
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();

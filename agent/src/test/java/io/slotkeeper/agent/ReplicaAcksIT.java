@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What depends on a replica's acknowledgements, when its own timer is late. Node 1 follows node 0. */
+@Tag("quick")
 class ReplicaAcksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A source that hears of a new owner by gossip deletes its keys, and before Redis 7.2 those of its replica stay. */
+@Tag("quick")
 class ReplicaCopiesIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-102");
     private static final String STAYS = "{" + HashTags.forSlot(103) + "}";

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slots were given away, and their new owner may have lost the keys: the copies that the old one still holds bring them back. */
+@Tag("quick")
 class RestoreKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-139");
     private static final List<String> SCATTERED = IntStream.range(0, 30_000)

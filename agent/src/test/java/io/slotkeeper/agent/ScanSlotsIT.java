@@ -11,9 +11,11 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.vertx.core.Future;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica is asked what the keys of some slots weigh. */
+@Tag("quick")
 class ScanSlotsIT {
     private static final Order SCAN = new SlotOrder.ScanSlots(SlotSet.parse("0-99"), 1000);
     private static final long ORDER_NANOS = Duration.ofSeconds(1).toNanos();

@@ -10,8 +10,10 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("quick")
 class SideConnectionIT {
     @Test
     void aLoginThatWasRefusedIsTriedAgain() {

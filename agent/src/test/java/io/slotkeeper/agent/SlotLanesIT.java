@@ -15,9 +15,11 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Valkey is told of many slots over several connections. */
+@Tag("quick")
 class SlotLanesIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-499");
 

@@ -13,10 +13,12 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A replica that gossip has made call itself a primary, on the servers that have this fault. */
+@Tag("quick")
 class StrayReplicaIT {
     private static final int KEYS = 3;
 

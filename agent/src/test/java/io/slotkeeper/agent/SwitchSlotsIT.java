@@ -13,10 +13,12 @@ import io.slotkeeper.testkit.RedisBinary;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The connections of a switch are opened during the copy, and much can happen to them before they are used. */
+@Tag("quick")
 class SwitchSlotsIT {
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Agents beside nodes that speak nothing but TLS. */
+@Tag("quick")
 class TlsNodesIT {
     @TempDir
     static Path directory;

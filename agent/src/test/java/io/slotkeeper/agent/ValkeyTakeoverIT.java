@@ -19,11 +19,13 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A takeover of Valkey 9 deletes the keys of slots that it takes for another's, and then counts as a write. Node 3 follows node 1. */
+@Tag("quick")
 class ValkeyTakeoverIT {
     private static final String SLOT = "7";
     private static final String KEY = "{" + HashTags.forSlot(7) + "}";

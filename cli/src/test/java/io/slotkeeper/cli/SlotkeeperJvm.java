@@ -19,9 +19,6 @@ import java.util.stream.Stream;
  * archive of the classes, as after {@code slotkeeper rehearse}. The archive is written at the first use and halves every start.
  */
 public final class SlotkeeperJvm {
-    /** The property that names a build of an earlier release. */
-    public static final String RELEASED = "slotkeeper.released";
-
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
     /** Those of every command. The compiler's first tier only, and late, and hardly a warm-up, since many JVMs start at once on few cores. */
@@ -53,11 +50,13 @@ public final class SlotkeeperJvm {
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
     /**
-     * To share out 271 partitions takes a third of the start of a coordinator in a group. All members must have as many, so not beside an
-     * earlier release; the tests of {@code bus} and of the packages keep them too.
+     * Assigning Hazelcast's 271 partitions takes a third of the start of a coordinator in a group. All members need the same number, so tests with
+     * an earlier release override it.
      */
-    private static final List<String> FEW_PARTITIONS =
-            System.getProperty(RELEASED, "").isEmpty() ? List.of("-Dhazelcast.partition.count=7") : List.of();
+    private static final String FEW_PARTITIONS = "-Dhazelcast.partition.count=7";
+
+    /** The quick tier starts too few JVMs to gain from an archive. */
+    private static final boolean SKIP_ARCHIVE = Boolean.getBoolean("slotkeeper.tests.skip-cds");
 
     private static final long REHEARSAL_SECONDS = 300;
 
@@ -95,7 +94,7 @@ public final class SlotkeeperJvm {
         List<String> command = JavaCommand.begin();
         command.addAll(OPTIONS);
         command.addAll(JavaCommand.withoutWarnings());
-        command.addAll(FEW_PARTITIONS);
+        command.add(FEW_PARTITIONS);
         command.addAll(options);
         return command;
     }
@@ -112,7 +111,7 @@ public final class SlotkeeperJvm {
 
     /** Written once per build, by the first test JVM that needs it; there is none when classes come from directories, as in an IDE. */
     private static final class Archive {
-        static final List<String> OPTIONS = entries().anyMatch(Files::isDirectory)
+        static final List<String> OPTIONS = SKIP_ARCHIVE || entries().anyMatch(Files::isDirectory)
                 ? List.of()
                 : List.of("-XX:SharedArchiveFile=" + written(Path.of("target", "servers-" + build() + ".jsa")));
 

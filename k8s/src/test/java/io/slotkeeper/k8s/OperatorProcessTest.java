@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole operator, with its watches and its election, against the mock API server. */
+@Tag("full")
 class OperatorProcessTest {
     private static final Pace FAST = new Pace(Duration.ofMillis(200), Duration.ofMillis(200));
     /** A lease that nobody gave back lasts for 15 s, and the machine may be busy. */

@@ -18,10 +18,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("quick")
 class PipelineIT {
     private final LocalRedisGroup redis = LocalRedisGroup.start(RedisBinary.find(), 1, UnaryOperator.identity());
     private final Vertx vertx = Vertx.vertx();

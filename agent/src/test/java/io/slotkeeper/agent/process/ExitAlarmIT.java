@@ -24,10 +24,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The death of a real server is told although nobody has a connection to it or asks for it. */
+@Tag("quick")
 class ExitAlarmIT {
     private final Vertx vertx = Vertx.vertx();
     private final List<Look> deaths = new CopyOnWriteArrayList<>();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which process is the node's. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "processes are looked up in /proc")
+@Tag("quick")
 class NodeProcessIT {
 
     /** A server tells its up-time by the wall clock, which somebody has set since. */

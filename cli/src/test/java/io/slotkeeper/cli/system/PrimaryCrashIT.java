@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** kill -9 of primaries under write load. */
 @OnSharedCluster
+@Tag("quick")
 class PrimaryCrashIT {
     private static final int KILLS = 6;
     private static final Duration BOUND = Duration.ofSeconds(20);

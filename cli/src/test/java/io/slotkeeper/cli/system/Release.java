@@ -14,26 +14,32 @@ import java.util.stream.Stream;
  * A build of Slotkeeper whose processes a test starts.
  *
  * @param launcher of an earlier release; empty for the classes under test
+ * @param jvmOptions options that all its processes get
  */
-record Release(Optional<Path> launcher) {
-    static final Release THIS = new Release(Optional.empty());
+record Release(Optional<Path> launcher, List<String> jvmOptions) {
+    static final Release THIS = new Release(Optional.empty(), List.of());
+
+    /** The classes under test with as many Hazelcast partitions as a release has, so that they can join one. */
+    static final Release THIS_AS_SHIPPED = new Release(Optional.empty(), List.of("-Dhazelcast.partition.count=271"));
+
+    private static final String PROPERTY = "slotkeeper.released";
 
     /** The one that {@code -Dslotkeeper.released=DIR} names, a built source tree or an unpacked archive; without it the test is skipped. */
     static Release earlier() {
-        String folder = System.getProperty(SlotkeeperJvm.RELEASED, "");
-        assumeTrue(
-                !folder.isEmpty(), () -> "-D" + SlotkeeperJvm.RELEASED + "=DIR names no build of an earlier release");
+        String folder = System.getProperty(PROPERTY, "");
+        assumeTrue(!folder.isEmpty(), () -> "-D" + PROPERTY + "=DIR names no build of an earlier release");
         Path launcher = Stream.of("bin/slotkeeper", "slotkeeper")
                 .map(name -> Path.of(folder).resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(folder + " holds no build: there is no slotkeeper in it"));
-        return new Release(Optional.of(launcher));
+        return new Release(Optional.of(launcher), List.of());
     }
 
     /** What stands before the words of a command; {@code options} are further ones of the JVM. */
     List<String> command(List<String> options) {
-        return launcher.map(file -> launched(file, options)).orElseGet(() -> SlotkeeperJvm.command(options));
+        List<String> all = Stream.concat(jvmOptions.stream(), options.stream()).toList();
+        return launcher.map(file -> launched(file, all)).orElseGet(() -> SlotkeeperJvm.command(all));
     }
 
     private static List<String> launched(Path file, List<String> options) {

@@ -13,6 +13,7 @@ import io.slotkeeper.testkit.check.SlotData;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Planned promotions: nothing acknowledged is lost, and what cannot work is refused or undone. */
@@ -23,6 +24,7 @@ class SwitchoverIT {
     private static final String BUSY_MILLIS = "400";
 
     @Test
+    @Tag("quick")
     void twentySwitchoversUnderFourWritersLoseNothing(SystemCluster cluster) {
         double[] blocked = new double[ROUNDS];
         try (FrameRecorder frames = cluster.stream();

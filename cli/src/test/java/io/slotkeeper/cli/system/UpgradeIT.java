@@ -27,9 +27,9 @@ class UpgradeIT {
     void rollsForthAndBackUnderLoad() {
         Release earlier = Release.earlier();
         try (SystemCluster cluster = start("upgrade", earlier)) {
-            roll(cluster, COORDINATORS, Release.THIS, "--keep-way-back");
+            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--keep-way-back");
             failOver(cluster);
-            roll(cluster, AGENTS, Release.THIS);
+            roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
             failOver(cluster);
             roll(cluster, COORDINATORS, earlier);
             failOver(cluster);
@@ -97,10 +97,10 @@ class UpgradeIT {
             String[] agent = flags(authority.issue("a", ClusterRole.AGENT, List.of(), DAYS));
             AGENTS.forEach(name -> cluster.agent(name).terminate());
             for (String id : COORDINATORS) {
-                cluster.replace(id, Release.THIS, coordinator);
+                cluster.replace(id, Release.THIS_AS_SHIPPED, coordinator);
                 cluster.awaitCoordinator(id);
             }
-            AGENTS.forEach(name -> cluster.replace(name, Release.THIS, agent));
+            AGENTS.forEach(name -> cluster.replace(name, Release.THIS_AS_SHIPPED, agent));
             cluster.awaitHealthy();
             COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
             load.awaitMore(100, SystemCluster.SOON);

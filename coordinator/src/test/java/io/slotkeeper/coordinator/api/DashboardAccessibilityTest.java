@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The dashboard for people who use a keyboard or a screen reader, or who need contrast. */
+@Tag("full")
 class DashboardAccessibilityTest {
     private static final String MENU = "summary[aria-label='More for s1']";
 

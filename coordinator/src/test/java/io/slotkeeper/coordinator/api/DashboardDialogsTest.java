@@ -11,9 +11,11 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people type and press by mistake, and what they are told then. Whole clusters hear the right answers, with the command line's tests. */
+@Tag("full")
 class DashboardDialogsTest {
     private static final String CLUSTER = "What can be done to the cluster";
     private static final String SHOW = "Show what would be done";

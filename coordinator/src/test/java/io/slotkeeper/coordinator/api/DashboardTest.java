@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard over a fake coordinator; over a real cluster it is tested with the command line. */
+@Tag("full")
 class DashboardTest {
     private static final int MOST_BYTES = 200 * 1024;
     private static final String READER = "0123456789abcdefREAD+/==";

@@ -24,8 +24,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** A user, the operator and what they see: looks at one cluster, one after the other, against the mock API server. */
+@Tag("full")
 abstract class LooksAtACluster {
     static final Images IMAGES = Images.ofRelease("1.2.3");
 
