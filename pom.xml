@@ -18,6 +18,7 @@
 
   <modules>
     <module>bom</module>
+    <module>proptest</module>
     <module>core</module>
     <module>bus</module>
     <module>agent</module>
@@ -90,7 +91,6 @@
     <fabric8.version>7.5.2</fabric8.version>
 
     <junit.version>5.13.4</junit.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
@@ -379,9 +379,9 @@
         <version>${josdk.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-proptest</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
@@ -534,7 +534,6 @@
                   <!-- Aggregators and annotation processors: nothing in them is named by our classes. -->
                   <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.junit.platform:junit-platform-suite</ignoredUnusedDeclaredDependency>
-                <ignoredUnusedDeclaredDependency>net.jqwik:jqwik</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.openjdk.jmh:jmh-generator-annprocess</ignoredUnusedDeclaredDependency>
                   <!-- Only orders the build. -->
                   <ignoredUnusedDeclaredDependency>io.slotkeeper:slotkeeper-bus:pom</ignoredUnusedDeclaredDependency>
@@ -583,6 +582,7 @@
                       <include>${layer.may-use}</include>
                       <include>${layer.after}</include>
                       <include>io.slotkeeper:slotkeeper-testkit:*:*:test</include>
+                      <include>io.slotkeeper:slotkeeper-proptest:*:*:test</include>
                     </includes>
                     <message>Layer violation: agent, coordinator and client know core, never each other (CONTRIBUTING.md, "Layers").</message>
                   </bannedDependencies>

@@ -36,8 +36,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-proptest</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

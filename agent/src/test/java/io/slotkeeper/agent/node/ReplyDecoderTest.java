@@ -1,17 +1,18 @@
 package io.slotkeeper.agent.node;
 
+import static io.slotkeeper.proptest.Generators.MAX_SIZE;
+import static io.slotkeeper.proptest.Generators.byteArrays;
+import static io.slotkeeper.proptest.Generators.ints;
+import static io.slotkeeper.proptest.Generators.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.proptest.Property;
 import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,20 +43,22 @@ class ReplyDecoderTest {
         }
     }
 
-    @Property(tries = 200)
-    void anyBytesComeBackAsARequestHasWrittenThem(
-            @ForAll @Size(max = 20) List<byte[]> words, @ForAll @IntRange(min = 1, max = 300) int chunk)
-            throws ProtocolException {
-        Request request = Request.of("DEL");
-        words.forEach(request::arg);
-        RespWriter out =
-                new RespWriter().begin(request.size()).raw(request.words().toArray());
+    @Test
+    void anyBytesComeBackAsARequestHasWrittenThem() {
+        Property.check(200, input -> {
+            List<byte[]> words = input.draw("words", lists(byteArrays(0, MAX_SIZE), 0, 20));
+            int chunk = input.draw("chunk", ints(1, 300));
+            Request request = Request.of("DEL");
+            words.forEach(request::arg);
+            RespWriter out =
+                    new RespWriter().begin(request.size()).raw(request.words().toArray());
 
-        List<NodeReply> read = decode(out.toArray(), chunk);
+            List<NodeReply> read = decode(out.toArray(), chunk);
 
-        assertThat(read).hasSize(1);
-        assertThat(read.get(0).elements().stream().skip(1).map(NodeReply::bytes))
-                .containsExactlyElementsOf(words);
+            assertThat(read).hasSize(1);
+            assertThat(read.get(0).elements().stream().skip(1).map(NodeReply::bytes))
+                    .containsExactlyElementsOf(words);
+        });
     }
 
     @ParameterizedTest

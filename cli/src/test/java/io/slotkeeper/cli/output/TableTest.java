@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.output;
 
+import static io.slotkeeper.proptest.Generators.lists;
+import static io.slotkeeper.proptest.Generators.strings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.slotkeeper.proptest.Property;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Help.Ansi;
 
@@ -53,11 +53,14 @@ class TableTest {
         assertThat(Cell.of("a\u001b[2Jb").text()).isEqualTo("a?[2Jb");
     }
 
-    @Property
-    void neverExceedsTheWidth(@ForAll @Size(min = 1, max = 10) List<String> cells) {
-        Table table = new Table(cells.stream().map(c -> "H").toArray(String[]::new));
-        table.row(cells.stream().map(Cell::of).toArray(Cell[]::new));
-        assertThat(table.render(Ansi.OFF).split("\n"))
-                .allMatch(line -> line.codePointCount(0, line.length()) <= Table.MAX_WIDTH);
+    @Test
+    void neverExceedsTheWidth() {
+        Property.check(1000, input -> {
+            List<String> cells = input.draw("cells", lists(strings(), 1, 10));
+            Table table = new Table(cells.stream().map(c -> "H").toArray(String[]::new));
+            table.row(cells.stream().map(Cell::of).toArray(Cell[]::new));
+            assertThat(table.render(Ansi.OFF).split("\n"))
+                    .allMatch(line -> line.codePointCount(0, line.length()) <= Table.MAX_WIDTH);
+        });
     }
 }

@@ -1,13 +1,12 @@
 package io.slotkeeper.core.lease;
 
+import static io.slotkeeper.proptest.Generators.ints;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.slotkeeper.core.protocol.LeaseTiming;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
+import io.slotkeeper.proptest.Property;
 import org.junit.jupiter.api.Test;
 
 class LeaseTimingTest {
@@ -33,17 +32,19 @@ class LeaseTimingTest {
     }
 
     /** The step of the argument that needs the drift: the fastest clock elsewhere outlasts the slowest holder's lease. */
-    @Property
-    void waitOutlastsTheLeaseForAnyTwoClocks(
-            @ForAll @LongRange(min = 500, max = 60_000) long lease,
-            @ForAll @IntRange(min = 0, max = 100) int drift,
-            @ForAll @IntRange(min = -100, max = 100) int holder,
-            @ForAll @IntRange(min = -100, max = 100) int waiter) {
-        LeaseTiming timing = new LeaseTiming(lease, 150, 50, drift);
-        double slowestHolder = timing.leaseNanos() / rate(Math.max(-drift, Math.min(drift, holder)));
-        double shortestWait = timing.elsewhereNanos() / rate(Math.max(-drift, Math.min(drift, waiter)));
+    @Test
+    void waitOutlastsTheLeaseForAnyTwoClocks() {
+        Property.check(1000, input -> {
+            long lease = input.draw("lease", longs(500, 60_000));
+            int drift = input.draw("drift", ints(0, 100));
+            int holder = input.draw("holder", ints(-100, 100));
+            int waiter = input.draw("waiter", ints(-100, 100));
+            LeaseTiming timing = new LeaseTiming(lease, 150, 50, drift);
+            double slowestHolder = timing.leaseNanos() / rate(Math.max(-drift, Math.min(drift, holder)));
+            double shortestWait = timing.elsewhereNanos() / rate(Math.max(-drift, Math.min(drift, waiter)));
 
-        assertThat(shortestWait).isGreaterThanOrEqualTo(slowestHolder - 1);
+            assertThat(shortestWait).isGreaterThanOrEqualTo(slowestHolder - 1);
+        });
     }
 
     private static double rate(int permille) {

@@ -4,17 +4,16 @@ import static io.slotkeeper.core.fixture.Samples.id;
 import static io.slotkeeper.core.fixture.Samples.node;
 import static io.slotkeeper.core.fixture.Samples.s1;
 import static io.slotkeeper.core.fixture.Samples.s2;
+import static io.slotkeeper.proptest.Generators.ints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.proptest.Property;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class SlotMapTest {
@@ -54,21 +53,24 @@ class SlotMapTest {
         assertThat(two.coversAllSlots()).isTrue();
     }
 
-    @Property(tries = 200)
-    void applyingADeltaIsTheSameAsBuildingTheMapAnew(@ForAll @IntRange(max = 16383) int boundary) {
-        Shard first = withSlots(s1(), SlotSet.all().minus(from(boundary)));
-        Shard second = withSlots(s2(), from(boundary));
+    @Test
+    void applyingADeltaIsTheSameAsBuildingTheMapAnew() {
+        Property.check(200, input -> {
+            int boundary = input.draw("boundary", ints(0, 16383));
+            Shard first = withSlots(s1(), SlotSet.all().minus(from(boundary)));
+            Shard second = withSlots(s2(), from(boundary));
 
-        SlotMap applied = two.apply(delta(2, first, second));
+            SlotMap applied = two.apply(delta(2, first, second));
 
-        assertThat(applied).isEqualTo(SlotMap.of(2, List.of(second, first), List.of()));
-        for (int slot = 0; slot < KeySlot.SLOTS; slot += 97) {
-            int wanted = slot;
-            Optional<Shard> owner = applied.shards().stream()
-                    .filter(s -> s.slots().contains(wanted))
-                    .findFirst();
-            assertThat(applied.ownerOf(slot)).isEqualTo(owner);
-        }
+            assertThat(applied).isEqualTo(SlotMap.of(2, List.of(second, first), List.of()));
+            for (int slot = 0; slot < KeySlot.SLOTS; slot += 97) {
+                int wanted = slot;
+                Optional<Shard> owner = applied.shards().stream()
+                        .filter(s -> s.slots().contains(wanted))
+                        .findFirst();
+                assertThat(applied.ownerOf(slot)).isEqualTo(owner);
+            }
+        });
     }
 
     @Test

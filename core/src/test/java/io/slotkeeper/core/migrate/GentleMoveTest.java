@@ -1,6 +1,7 @@
 package io.slotkeeper.core.migrate;
 
 import static io.slotkeeper.core.fixture.Samples.AT;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
@@ -12,18 +13,19 @@ import io.slotkeeper.core.record.OperationTuned;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** What a move does one after the other, for the sake of the nodes' clients. */
 class GentleMoveTest extends MovedSlots {
     private static final String CLEANUP = "a1 PurgeSlots";
 
-    @Property(tries = 50)
-    void onOneHostOnlyTheWindowWhoseTurnItIsIsMarked(@ForAll long seed) {
-        shareAHost();
-        assertThat(mostWindowsMarked(seed)).isEqualTo(1);
+    @Test
+    void onOneHostOnlyTheWindowWhoseTurnItIsIsMarked() {
+        checkProperty(50, input -> {
+            long seed = input.draw("seed", longs());
+            shareAHost();
+            assertThat(mostWindowsMarked(seed)).isEqualTo(1);
+        });
     }
 
     @Test

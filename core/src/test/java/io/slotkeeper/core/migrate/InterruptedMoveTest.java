@@ -2,6 +2,8 @@ package io.slotkeeper.core.migrate;
 
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
+import static io.slotkeeper.proptest.Generators.booleans;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.OpenSlots;
@@ -15,85 +17,100 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** No key is lost and no slot stays open when a move is aborted, loses a shard, or meets one by hand. */
 class InterruptedMoveTest extends MovedSlots {
-    @Property(tries = 200)
-    void anAbortEndsWithNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic) {
-        port.atomic = atomic;
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        int abortAt = random.nextInt(60);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (i == abortAt) {
-                port.apply(new OperationChanged(
-                        1,
-                        OperationState.RUNNING,
-                        new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""),
-                        AT));
+    @Test
+    void anAbortEndsWithNothingOpen() {
+        checkProperty(200, input -> {
+            long seed = input.draw("seed", longs());
+            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean atomic = input.draw("atomic", booleans());
+            port.atomic = atomic;
+            port.begunByHand = begunByHand;
+            Random random = new Random(seed);
+            int abortAt = random.nextInt(60);
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                if (i == abortAt) {
+                    port.apply(new OperationChanged(
+                            1,
+                            OperationState.RUNNING,
+                            new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""),
+                            AT));
+                }
+                migrator.attend();
+                port.step(random, 0.1);
+                checkAlways();
             }
-            migrator.attend();
-            port.step(random, 0.1);
-            checkAlways();
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        checkClosed();
+            assertThat(operation().isLive()).as(tail()).isFalse();
+            checkClosed();
+        });
     }
 
     /** Its own keys, or such that somebody has moved by hand: they cannot be told from copies. */
-    @Property(tries = 100)
-    void anAbortEndsAlthoughTheTargetHadKeysBefore(@ForAll long seed) {
-        port.node(4).keys.put(3, 1L);
-        Random random = new Random(seed);
-        int abortAt = random.nextInt(30);
-        for (int i = 0; i < 3000 && operation().isLive(); i++) {
-            if (i == abortAt) {
-                change(OperationState.RUNNING, OperationState.ABORTING, "ABORT_REQUESTED");
+    @Test
+    void anAbortEndsAlthoughTheTargetHadKeysBefore() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            port.node(4).keys.put(3, 1L);
+            Random random = new Random(seed);
+            int abortAt = random.nextInt(30);
+            for (int i = 0; i < 3000 && operation().isLive(); i++) {
+                if (i == abortAt) {
+                    change(OperationState.RUNNING, OperationState.ABORTING, "ABORT_REQUESTED");
+                }
+                migrator.attend();
+                port.step(random, 0);
             }
-            migrator.attend();
-            port.step(random, 0);
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        checkClosed();
+            assertThat(operation().isLive()).as(tail()).isFalse();
+            checkClosed();
+        });
     }
 
-    @Property(tries = 200)
-    void aShardThatIsLostKeepsNothingOpen(@ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean source) {
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        int loseAt = random.nextInt(60);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (i == loseAt) {
-                lose(source ? "s1" : "s2", source ? "s2" : "s1");
+    @Test
+    void aShardThatIsLostKeepsNothingOpen() {
+        checkProperty(200, input -> {
+            long seed = input.draw("seed", longs());
+            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean source = input.draw("source", booleans());
+            port.begunByHand = begunByHand;
+            Random random = new Random(seed);
+            int loseAt = random.nextInt(60);
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                if (i == loseAt) {
+                    lose(source ? "s1" : "s2", source ? "s2" : "s1");
+                }
+                migrator.attend();
+                port.step(random, 0.1);
             }
-            migrator.attend();
-            port.step(random, 0.1);
-        }
-        assertThat(operation().isLive()).as(tail()).isFalse();
-        assertThat(operation().journal().windows()).isEmpty();
+            assertThat(operation().isLive()).as(tail()).isFalse();
+            assertThat(operation().journal().windows()).isEmpty();
+        });
     }
 
-    @Property(tries = 100)
-    void slotsThatSomebodyMovesByHandKeepTheirKeys(@ForAll long seed) {
-        Random random = new Random(seed);
-        int slot = 3;
-        int movedAt = random.nextInt(80);
-        boolean moved = false;
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (!moved && i >= movedAt && isWithSource(slot)) {
-                port.moveByHand(slot, id(1), id(4));
-                moved = true;
+    @Test
+    void slotsThatSomebodyMovesByHandKeepTheirKeys() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            Random random = new Random(seed);
+            int slot = 3;
+            int movedAt = random.nextInt(80);
+            boolean moved = false;
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                if (!moved && i >= movedAt && isWithSource(slot)) {
+                    port.moveByHand(slot, id(1), id(4));
+                    moved = true;
+                }
+                if (moved && i % 50 == 0) {
+                    followNodes();
+                }
+                migrator.attend();
+                port.step(random, 0.05);
+                assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(tail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
             }
-            if (moved && i % 50 == 0) {
-                followNodes();
-            }
-            migrator.attend();
-            port.step(random, 0.05);
-            assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(tail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
-        }
-        checkMoved();
+            checkMoved();
+        });
     }
 
     /** Writes do not wait for the moment in which it changes its owner. */

@@ -2,6 +2,8 @@ package io.slotkeeper.core.migrate;
 
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
+import static io.slotkeeper.proptest.Generators.booleans;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.OpenSlots;
@@ -20,8 +22,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** No key is lost when primaries, leaders and orders fail while slots are on their way. */
@@ -215,75 +215,94 @@ class MigratorFaultsTest extends MovedSlots {
         assertThat(waited).as(tail()).isTrue();
     }
 
-    @Property(tries = 100)
-    void lostOrdersAndAnswersDelayOnly(
-            @ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic, @ForAll boolean byTarget) {
-        port.atomic = atomic;
-        port.byTarget = byTarget;
-        port.begunByHand = begunByHand;
-        run(seed, 0.3);
-        checkMoved();
+    @Test
+    void lostOrdersAndAnswersDelayOnly() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean atomic = input.draw("atomic", booleans());
+            boolean byTarget = input.draw("byTarget", booleans());
+            port.atomic = atomic;
+            port.byTarget = byTarget;
+            port.begunByHand = begunByHand;
+            run(seed, 0.3);
+            checkMoved();
+        });
     }
 
-    @Property(tries = 100)
-    void anotherLeaderGoesOnAtAnyStep(
-            @ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic, @ForAll boolean byTarget) {
-        port.atomic = atomic;
-        port.byTarget = byTarget;
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            migrator.attend();
-            port.step(random, 0.1);
-            if (random.nextInt(15) == 0) {
-                port.loseLeader(random);
-                migrator = new Migrator(port, OPTIONS);
+    @Test
+    void anotherLeaderGoesOnAtAnyStep() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean atomic = input.draw("atomic", booleans());
+            boolean byTarget = input.draw("byTarget", booleans());
+            port.atomic = atomic;
+            port.byTarget = byTarget;
+            port.begunByHand = begunByHand;
+            Random random = new Random(seed);
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                migrator.attend();
+                port.step(random, 0.1);
+                if (random.nextInt(15) == 0) {
+                    port.loseLeader(random);
+                    migrator = new Migrator(port, OPTIONS);
+                }
+                checkAlways();
             }
-            checkAlways();
-        }
-        checkMoved();
+            checkMoved();
+        });
     }
 
-    @Property(tries = 100)
-    void failoversOfBothShardsAreSurvived(
-            @ForAll long seed, @ForAll boolean begunByHand, @ForAll boolean atomic, @ForAll boolean byTarget) {
-        port.atomic = atomic;
-        port.byTarget = byTarget;
-        port.begunByHand = begunByHand;
-        Random random = new Random(seed);
-        int left = 3;
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            migrator.attend();
-            port.step(random, 0.1);
-            checkAlways();
-            if (left > 0 && random.nextInt(12) == 0) {
-                left--;
-                failOver(random.nextBoolean() ? "s1" : "s2", random);
+    @Test
+    void failoversOfBothShardsAreSurvived() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean atomic = input.draw("atomic", booleans());
+            boolean byTarget = input.draw("byTarget", booleans());
+            port.atomic = atomic;
+            port.byTarget = byTarget;
+            port.begunByHand = begunByHand;
+            Random random = new Random(seed);
+            int left = 3;
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                migrator.attend();
+                port.step(random, 0.1);
+                checkAlways();
+                if (left > 0 && random.nextInt(12) == 0) {
+                    left--;
+                    failOver(random.nextBoolean() ? "s1" : "s2", random);
+                }
             }
-        }
-        checkMoved();
+            checkMoved();
+        });
     }
 
     /** Neither a lost answer nor another leader lets the source accept what the target will not know. */
-    @Property(tries = 100)
-    void noWriteIsLostByACopy(@ForAll long seed, @ForAll boolean atomic) {
-        port.atomic = atomic;
-        Random random = new Random(seed);
-        long written = 0;
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            written += port.write(random.nextInt(10)) ? 1 : 0;
-            migrator.attend();
-            port.step(random, 0.2);
-            if (random.nextInt(15) == 0) {
-                port.loseLeader(random);
-                migrator = new Migrator(port, OPTIONS);
+    @Test
+    void noWriteIsLostByACopy() {
+        checkProperty(100, input -> {
+            long seed = input.draw("seed", longs());
+            boolean atomic = input.draw("atomic", booleans());
+            port.atomic = atomic;
+            Random random = new Random(seed);
+            long written = 0;
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                written += port.write(random.nextInt(10)) ? 1 : 0;
+                migrator.attend();
+                port.step(random, 0.2);
+                if (random.nextInt(15) == 0) {
+                    port.loseLeader(random);
+                    migrator = new Migrator(port, OPTIONS);
+                }
             }
-        }
-        checkMoved();
-        var target = port.node(4);
-        assertThat(target.writes.values().stream().mapToLong(w -> w).sum())
-                .as(tail())
-                .isEqualTo(written);
+            checkMoved();
+            var target = port.node(4);
+            assertThat(target.writes.values().stream().mapToLong(w -> w).sum())
+                    .as(tail())
+                    .isEqualTo(written);
+        });
     }
 
     /** The election, a few steps of everything else, the promotion. */

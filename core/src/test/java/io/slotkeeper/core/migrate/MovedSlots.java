@@ -20,12 +20,12 @@ import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationStarted;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.proptest.Property;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import net.jqwik.api.lifecycle.BeforeTry;
 
 /** One operation moves ten slots from s1 (primary 1) to s2 (primary 4), in windows of four; and what must hold whatever happens. */
 abstract class MovedSlots {
@@ -35,8 +35,14 @@ abstract class MovedSlots {
     FakePort port = new FakePort(started(Samples.formed()));
     Migrator migrator = new Migrator(port, OPTIONS);
 
-    /** A property has one instance for all of its tries. */
-    @BeforeTry
+    /** Checks a property with a new migration for each try, because all tries share the test instance. */
+    void checkProperty(int tries, Property.Body body) {
+        Property.check(tries, input -> {
+            beginAnew();
+            body.run(input);
+        });
+    }
+
     void beginAnew() {
         port = new FakePort(started(Samples.formed()));
         migrator = new Migrator(port, OPTIONS);

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.migrate;
 
 import static io.slotkeeper.core.fixture.Samples.AT;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
@@ -16,40 +17,45 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** A new leader switches windows once more, and every switch ends the pauses of both its nodes. Slots go from s1 to s2, and others back. */
 class RepeatedSwitchTest extends MovedSlots {
-    @Property(tries = 60)
-    void noSwitchIsRepeatedAtANodeWhoseWritesWaitForAnother(@ForAll long seed) {
-        ClusterState formed = Samples.formed();
-        int first = formed.map().shard("s2").orElseThrow().slots().first();
-        List<SlotMove> moves =
-                List.of(Samples.move(SLOTS), new SlotMove(SlotSet.parse(first + "-" + (first + 9)), "s2", "s1"));
-        port = new FakePort(Samples.after(
-                formed,
-                new OperationStarted(
-                        1, new OperationPlan(OperationKind.REBALANCE, "", "move.", moves), MoveSettings.DEFAULTS, AT)));
-        migrator = new Migrator(port, OPTIONS);
-        Random random = new Random(seed);
-        for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            if (port.hasWindow(MoveWindow.State.SWITCHED) && random.nextInt(10) == 0) {
-                port.loseLeader(random);
-                migrator = new Migrator(port, OPTIONS);
+    @Test
+    void noSwitchIsRepeatedAtANodeWhoseWritesWaitForAnother() {
+        checkProperty(60, input -> {
+            long seed = input.draw("seed", longs());
+            ClusterState formed = Samples.formed();
+            int first = formed.map().shard("s2").orElseThrow().slots().first();
+            List<SlotMove> moves =
+                    List.of(Samples.move(SLOTS), new SlotMove(SlotSet.parse(first + "-" + (first + 9)), "s2", "s1"));
+            port = new FakePort(Samples.after(
+                    formed,
+                    new OperationStarted(
+                            1,
+                            new OperationPlan(OperationKind.REBALANCE, "", "move.", moves),
+                            MoveSettings.DEFAULTS,
+                            AT)));
+            migrator = new Migrator(port, OPTIONS);
+            Random random = new Random(seed);
+            for (int i = 0; i < 5000 && operation().isLive(); i++) {
+                if (port.hasWindow(MoveWindow.State.SWITCHED) && random.nextInt(10) == 0) {
+                    port.loseLeader(random);
+                    migrator = new Migrator(port, OPTIONS);
+                }
+                migrator.attend();
+                switched()
+                        .filter(move -> !isClaimed(move)
+                                && !ordered("SwitchSlots[slots=" + move.slots() + ",")
+                                        .isEmpty())
+                        .forEach(repeated -> assertThat(
+                                        switched().filter(this::isClaimed).map(SlotMove::from))
+                                .as(this::tail)
+                                .doesNotContain(repeated.from(), repeated.to()));
+                port.step(random, 0);
             }
-            migrator.attend();
-            switched()
-                    .filter(move -> !isClaimed(move)
-                            && !ordered("SwitchSlots[slots=" + move.slots() + ",")
-                                    .isEmpty())
-                    .forEach(repeated -> assertThat(
-                                    switched().filter(this::isClaimed).map(SlotMove::from))
-                            .as(this::tail)
-                            .doesNotContain(repeated.from(), repeated.to()));
-            port.step(random, 0);
-        }
-        assertThat(operation().state()).as(this::tail).isEqualTo(OperationState.DONE);
+            assertThat(operation().state()).as(this::tail).isEqualTo(OperationState.DONE);
+        });
     }
 
     private Stream<SlotMove> switched() {

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.plan;
 
+import static io.slotkeeper.proptest.Generators.ints;
+import static io.slotkeeper.proptest.Generators.lists;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +12,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.proptest.Property;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
@@ -16,46 +20,49 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import net.jqwik.api.Assume;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class FormationPlacementTest {
 
-    @Property(tries = 200)
-    void slotsAreSplitEvenlyAndCoveredOnce(@ForAll @IntRange(min = 1, max = 500) int parts) {
-        List<SlotRange> ranges = SlotSplit.even(parts);
-        IntSummaryStatistics sizes = ranges.stream().mapToInt(SlotRange::size).summaryStatistics();
+    @Test
+    void slotsAreSplitEvenlyAndCoveredOnce() {
+        Property.check(200, input -> {
+            int parts = input.draw("parts", ints(1, 500));
+            List<SlotRange> ranges = SlotSplit.even(parts);
+            IntSummaryStatistics sizes =
+                    ranges.stream().mapToInt(SlotRange::size).summaryStatistics();
 
-        assertThat(SlotSet.of(ranges)).isEqualTo(SlotSet.all());
-        assertThat(sizes.getSum()).isEqualTo(16384);
-        assertThat(sizes.getMax() - sizes.getMin()).isLessThanOrEqualTo(1);
+            assertThat(SlotSet.of(ranges)).isEqualTo(SlotSet.all());
+            assertThat(sizes.getSum()).isEqualTo(16384);
+            assertThat(sizes.getMax() - sizes.getMin()).isLessThanOrEqualTo(1);
+        });
     }
 
-    @Property(tries = 200)
-    void balancedHostsNeverHoldTwoNodesOfAShard(
-            @ForAll @IntRange(min = 1, max = 12) int shards,
-            @ForAll @IntRange(max = 3) int replicas,
-            @ForAll @IntRange(max = 3) int spareHosts,
-            @ForAll long seed) {
-        int hosts = 1 + replicas + spareHosts;
-        List<Node> nodes = nodes(shards * (1 + replicas), hosts);
-        ClusterSettings settings = new ClusterSettings(shards, replicas);
-        List<Node> shuffled = new ArrayList<>(nodes);
-        Collections.shuffle(shuffled, new Random(seed));
+    @Test
+    void balancedHostsNeverHoldTwoNodesOfAShard() {
+        Property.check(200, input -> {
+            int shards = input.draw("shards", ints(1, 12));
+            int replicas = input.draw("replicas", ints(0, 3));
+            int spareHosts = input.draw("spareHosts", ints(0, 3));
+            long seed = input.draw("seed", longs());
+            int hosts = 1 + replicas + spareHosts;
+            List<Node> nodes = nodes(shards * (1 + replicas), hosts);
+            ClusterSettings settings = new ClusterSettings(shards, replicas);
+            List<Node> shuffled = new ArrayList<>(nodes);
+            Collections.shuffle(shuffled, new Random(seed));
 
-        List<Shard> plan = FormationPlacement.plan(settings, shuffled);
+            List<Shard> plan = FormationPlacement.plan(settings, shuffled);
 
-        assertThat(plan).isEqualTo(FormationPlacement.plan(settings, nodes));
-        assertThat(plan.stream().flatMap(Shard::nodes)).doesNotHaveDuplicates().hasSize(nodes.size());
-        for (Shard shard : plan) {
-            assertThat(shard.nodes().map(Node::host))
-                    .as("hosts of " + shard.id())
-                    .doesNotHaveDuplicates();
-        }
+            assertThat(plan).isEqualTo(FormationPlacement.plan(settings, nodes));
+            assertThat(plan.stream().flatMap(Shard::nodes))
+                    .doesNotHaveDuplicates()
+                    .hasSize(nodes.size());
+            for (Shard shard : plan) {
+                assertThat(shard.nodes().map(Node::host))
+                        .as("hosts of " + shard.id())
+                        .doesNotHaveDuplicates();
+            }
+        });
     }
 
     @Test
@@ -73,37 +80,43 @@ class FormationPlacementTest {
     }
 
     /** Four nodes on each host at the most, and fewer shards than nodes could form. */
-    @Property(tries = 500)
-    void shardsAreSpreadOverHostsWheneverTheNodesAllowIt(
-            @ForAll @IntRange(min = 1, max = 5) int shards,
-            @ForAll @IntRange(min = 1, max = 3) int replicas,
-            @ForAll @Size(min = 2, max = 12) List<@IntRange(min = 1, max = 4) Integer> nodesOfHosts,
-            @ForAll long seed) {
-        int usable = nodesOfHosts.stream().mapToInt(n -> Math.min(n, shards)).sum();
-        Assume.that(usable >= shards * (1 + replicas));
+    @Test
+    void shardsAreSpreadOverHostsWheneverTheNodesAllowIt() {
+        Property.check(500, input -> {
+            int shards = input.draw("shards", ints(1, 5));
+            int replicas = input.draw("replicas", ints(1, 3));
+            List<Integer> nodesOfHosts = input.draw("nodesOfHosts", lists(ints(1, 4), 2, 12));
+            long seed = input.draw("seed", longs());
+            int usable =
+                    nodesOfHosts.stream().mapToInt(n -> Math.min(n, shards)).sum();
+            input.assume(usable >= shards * (1 + replicas));
 
-        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(shards, replicas), shuffled(nodesOfHosts, seed));
+            List<Shard> plan =
+                    FormationPlacement.plan(new ClusterSettings(shards, replicas), shuffled(nodesOfHosts, seed));
 
-        assertThat(plan)
-                .allSatisfy(shard -> assertThat(shard.nodes().map(Node::host)).doesNotHaveDuplicates());
+            assertThat(plan).allSatisfy(shard -> assertThat(shard.nodes().map(Node::host))
+                    .doesNotHaveDuplicates());
+        });
     }
 
-    @Property(tries = 500)
-    void oneMoreShardIsOnAsManyHostsAndInAsManyZonesAsTheSparesOffer(
-            @ForAll @IntRange(min = 1, max = 3) int replicas,
-            @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 4) Integer> nodesOfHosts,
-            @ForAll long seed) {
-        List<Node> spares = shuffled(nodesOfHosts, seed);
-        Assume.that(spares.size() > replicas);
-        List<Shard> present = List.of(Samples.s1(), Samples.s2());
+    @Test
+    void oneMoreShardIsOnAsManyHostsAndInAsManyZonesAsTheSparesOffer() {
+        Property.check(500, input -> {
+            int replicas = input.draw("replicas", ints(1, 3));
+            List<Integer> nodesOfHosts = input.draw("nodesOfHosts", lists(ints(1, 4), 1, 8));
+            long seed = input.draw("seed", longs());
+            List<Node> spares = shuffled(nodesOfHosts, seed);
+            input.assume(spares.size() > replicas);
+            List<Shard> present = List.of(Samples.s1(), Samples.s2());
 
-        List<Node> shard = FormationPlacement.oneMore(replicas, spares, present);
+            List<Node> shard = FormationPlacement.oneMore(replicas, spares, present);
 
-        assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
-        assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
-        assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
-        assertThat(FormationPlacement.oneMore(replicas, shuffled(nodesOfHosts, seed + 1), present))
-                .isEqualTo(shard);
+            assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
+            assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
+            assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
+            assertThat(FormationPlacement.oneMore(replicas, shuffled(nodesOfHosts, seed + 1), present))
+                    .isEqualTo(shard);
+        });
     }
 
     @Test

@@ -1,14 +1,15 @@
 package io.slotkeeper.core.protocol;
 
+import static io.slotkeeper.proptest.Generators.MAX_SIZE;
+import static io.slotkeeper.proptest.Generators.ints;
+import static io.slotkeeper.proptest.Generators.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.proptest.Property;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class CommandGuardTest {
@@ -104,20 +105,23 @@ class CommandGuardTest {
         assertThat(guard.isNew(second)).isFalse();
     }
 
-    @Property
-    void neverObeysALowerTermOrEpochThanItObeyedBefore(
-            @ForAll java.util.List<@IntRange(min = 0, max = 5) Integer> numbers) {
-        CommandGuard fresh = new CommandGuard();
-        long term = 0;
-        long epoch = 0;
-        for (int i = 0; i + 1 < numbers.size(); i += 2) {
-            Guard next = new Guard(numbers.get(i), "s1", numbers.get(i + 1), NEVER);
-            if (fresh.check(new GuardedOrder(i, next, new Order.Report()), 0).isEmpty()) {
-                assertThat(next.term()).isGreaterThanOrEqualTo(term);
-                assertThat(next.epoch()).isGreaterThanOrEqualTo(epoch);
-                term = next.term();
-                epoch = next.epoch();
+    @Test
+    void neverObeysALowerTermOrEpochThanItObeyedBefore() {
+        Property.check(1000, input -> {
+            List<Integer> numbers = input.draw("numbers", lists(ints(0, 5), 0, MAX_SIZE));
+            CommandGuard fresh = new CommandGuard();
+            long term = 0;
+            long epoch = 0;
+            for (int i = 0; i + 1 < numbers.size(); i += 2) {
+                Guard next = new Guard(numbers.get(i), "s1", numbers.get(i + 1), NEVER);
+                if (fresh.check(new GuardedOrder(i, next, new Order.Report()), 0)
+                        .isEmpty()) {
+                    assertThat(next.term()).isGreaterThanOrEqualTo(term);
+                    assertThat(next.epoch()).isGreaterThanOrEqualTo(epoch);
+                    term = next.term();
+                    epoch = next.epoch();
+                }
             }
-        }
+        });
     }
 }

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.protocol;
 
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.proptest.Property;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,12 +75,15 @@ class LineageTest {
     }
 
     /** Whatever becomes of the data: what covers a replica has all that was noted there, but for what an election gave up. */
-    @Property(tries = 2000)
-    void neverLetsOldDataReplaceNewer(@ForAll long seed) {
-        Shard shard = new Shard(new Random(seed));
-        for (int step = 0; step < 60; step++) {
-            shard.step();
-        }
+    @Test
+    void neverLetsOldDataReplaceNewer() {
+        Property.check(2000, input -> {
+            long seed = input.draw("seed", longs());
+            Shard shard = new Shard(new Random(seed));
+            for (int step = 0; step < 60; step++) {
+                shard.step();
+            }
+        });
     }
 
     /** A primary and a replica, each with its writes, and a dump of some earlier moment. */

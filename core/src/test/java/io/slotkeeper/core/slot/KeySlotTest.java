@@ -1,12 +1,12 @@
 package io.slotkeeper.core.slot;
 
+import static io.slotkeeper.proptest.Generators.MAX_SIZE;
+import static io.slotkeeper.proptest.Generators.byteArrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.proptest.Property;
 import java.io.ByteArrayOutputStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.NotEmpty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,21 +41,29 @@ class KeySlotTest {
         assertThat(KeySlot.of("{}")).isEqualTo(reference("{}".getBytes(UTF_8)));
     }
 
-    @Property
-    void agreesWithABitwiseChecksum(@ForAll byte[] key) {
-        boolean braces = new String(key, java.nio.charset.StandardCharsets.ISO_8859_1).matches("(?s).*[{}].*");
-        if (!braces) {
-            assertThat(KeySlot.of(key)).isEqualTo(reference(key));
-        }
+    @Test
+    void agreesWithABitwiseChecksum() {
+        Property.check(1000, input -> {
+            byte[] key = input.draw("key", byteArrays(0, MAX_SIZE));
+            boolean braces = new String(key, java.nio.charset.StandardCharsets.ISO_8859_1).matches("(?s).*[{}].*");
+            if (!braces) {
+                assertThat(KeySlot.of(key)).isEqualTo(reference(key));
+            }
+        });
     }
 
-    @Property
-    void keysWithOneTagShareASlot(@ForAll @NotEmpty byte[] tag, @ForAll byte[] before, @ForAll byte[] after) {
-        byte[] clean = without(tag, '}');
-        if (clean.length > 0) {
-            byte[] key = join(without(before, '{'), new byte[] {'{'}, clean, new byte[] {'}'}, after);
-            assertThat(KeySlot.of(key)).isEqualTo(reference(clean));
-        }
+    @Test
+    void keysWithOneTagShareASlot() {
+        Property.check(1000, input -> {
+            byte[] tag = input.draw("tag", byteArrays(1, MAX_SIZE));
+            byte[] before = input.draw("before", byteArrays(0, MAX_SIZE));
+            byte[] after = input.draw("after", byteArrays(0, MAX_SIZE));
+            byte[] clean = without(tag, '}');
+            if (clean.length > 0) {
+                byte[] key = join(without(before, '{'), new byte[] {'{'}, clean, new byte[] {'}'}, after);
+                assertThat(KeySlot.of(key)).isEqualTo(reference(clean));
+            }
+        });
     }
 
     private static byte[] without(byte[] bytes, char unwanted) {

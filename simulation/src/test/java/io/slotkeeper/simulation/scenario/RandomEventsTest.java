@@ -1,39 +1,43 @@
 package io.slotkeeper.simulation.scenario;
 
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.proptest.Property;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /**
  * Any sequence of faults: nothing is thrown, the invariants of the simulation hold after every step, and once the faults
- * are over the cluster heals. A failing seed is printed by jqwik.
+ * are over the cluster heals. A failure prints its seed.
  */
 class RandomEventsTest {
     private static final List<OrderType> ORDERS = List.of(OrderType.values());
     private static final List<Reaction> REACTIONS = List.of(Reaction.values());
     private static final long REFUSES_WRITES_NANOS = 2_000_000_000;
 
-    @Property(tries = 200)
-    void anythingMayHappen(@ForAll long seed) {
-        Random random = new Random(seed);
-        StagedCluster cluster = StagedCluster.formed(1 + random.nextInt(3), 1 + random.nextInt(2));
-        List<FakeAgent> agents = List.copyOf(cluster.agents());
-        for (int i = 0; i < 40; i++) {
-            fault(cluster, agents.get(random.nextInt(agents.size())), random);
-            cluster.run(random.nextInt(5) == 0 ? random.nextInt(3000) : random.nextInt(30));
-        }
-        heal(cluster, agents);
-        assertThat(cluster.runUntil(cluster::isReady, 60_000)).as("healed").isTrue();
+    @Test
+    void anythingMayHappen() {
+        Property.check(200, input -> {
+            long seed = input.draw("seed", longs());
+            Random random = new Random(seed);
+            StagedCluster cluster = StagedCluster.formed(1 + random.nextInt(3), 1 + random.nextInt(2));
+            List<FakeAgent> agents = List.copyOf(cluster.agents());
+            for (int i = 0; i < 40; i++) {
+                fault(cluster, agents.get(random.nextInt(agents.size())), random);
+                cluster.run(random.nextInt(5) == 0 ? random.nextInt(3000) : random.nextInt(30));
+            }
+            heal(cluster, agents);
+            assertThat(cluster.runUntil(cluster::isReady, 60_000)).as("healed").isTrue();
+        });
     }
 
     private static void fault(StagedCluster cluster, FakeAgent agent, Random random) {

@@ -1,16 +1,18 @@
 package io.slotkeeper.testkit.check;
 
+import static io.slotkeeper.proptest.Generators.ints;
+import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.proptest.Property;
 import io.slotkeeper.testkit.Ack;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 
 /** Histories of one good primary after the other, and histories that must be caught. */
@@ -58,23 +60,28 @@ class OwnerChangesTest {
     }
 
     /** Whatever the pauses and overlaps of clients: as many turns as there were, never more. */
-    @Property(tries = 200)
-    void turnsAreNeverOvercounted(@ForAll @IntRange(min = 0, max = 8) int turns, @ForAll long seed) {
-        Random random = new Random(seed);
-        List<Ack> acks = new ArrayList<>();
-        for (int turn = 0; turn <= turns; turn++) {
-            for (int i = 0; i < 5; i++) {
-                long effect = turn * 1_000L + i * 100L;
-                acks.add(write(NODES[turn % 3], effect - random.nextInt(700), effect + random.nextInt(700)));
+    @Test
+    void turnsAreNeverOvercounted() {
+        Property.check(200, input -> {
+            int turns = input.draw("turns", ints(0, 8));
+            long seed = input.draw("seed", longs());
+            Random random = new Random(seed);
+            List<Ack> acks = new ArrayList<>();
+            for (int turn = 0; turn <= turns; turn++) {
+                for (int i = 0; i < 5; i++) {
+                    long effect = turn * 1_000L + i * 100L;
+                    acks.add(write(NODES[turn % 3], effect - random.nextInt(700), effect + random.nextInt(700)));
+                }
             }
-        }
-        Collections.shuffle(acks, random);
-        assertThat(OwnerChanges.of(acks).count()).isLessThanOrEqualTo(turns);
+            Collections.shuffle(acks, random);
+            assertThat(OwnerChanges.of(acks).count()).isLessThanOrEqualTo(turns);
+        });
     }
 
     /** Whenever nobody waits long, no turn is overlooked. */
-    @Property(tries = 50)
-    void turnsOfPromptWritesAreAllFound(@ForAll @IntRange(min = 0, max = 8) int turns) {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8})
+    void turnsOfPromptWritesAreAllFound(int turns) {
         List<Ack> acks = new ArrayList<>();
         for (int turn = 0; turn <= turns; turn++) {
             long begin = turn * 10L;
