@@ -46,6 +46,7 @@ public class FakeCluster {
     private static final int BUS_PORT_OFFSET = 10_000;
     private static final long HOUR_NANOS = 3_600_000_000_000L;
     private static final int TRACE_LINES = 120;
+    private static final double FLAWED_CLOCK_DRIFT = 0.15;
 
     private final DataInvariants data = new DataInvariants(this);
     private final Invariants invariants = new Invariants(this);
@@ -77,11 +78,10 @@ public class FakeCluster {
         this.consensus = log.apply(this);
     }
 
-    private FakeCluster(ControlOptions options, int coordinators, Random random, Set<Flaw> flaws, boolean traced) {
+    private FakeCluster(ControlOptions options, int coordinators, Random random, boolean traced) {
         this.options = options;
         this.thorough = false;
         this.codec = new FakeCodec(false);
-        this.flaws.addAll(flaws);
         network.chance(random);
         if (traced) {
             trace = Optional.of(new ArrayList<>());
@@ -100,7 +100,9 @@ public class FakeCluster {
      */
     public static FakeCluster electing(
             ControlOptions options, int coordinators, Random random, Set<Flaw> flaws, boolean traced) {
-        return new FakeCluster(options, coordinators, random, flaws, traced);
+        FakeCluster cluster = new FakeCluster(options, coordinators, random, traced);
+        flaws.forEach(cluster::add);
+        return cluster;
     }
 
     FakeCoordinator addCoordinator(long clockOffsetNanos) {
@@ -182,6 +184,20 @@ public class FakeCluster {
     /** From now on the machinery makes that mistake. */
     public void add(Flaw flaw) {
         flaws.add(flaw);
+        switch (flaw) {
+            case SYNC_NOT_HELD -> redis.feedAtOnce();
+            case FENCE_LEAKS -> redis.leakFences();
+            case LINK_NOT_WATCHED -> redis.hideBrokenLinks();
+            case EPOCHS_COLLIDE -> redis.commands().rememberFormer();
+            default -> {
+                // The other flaws are looked up where they apply.
+            }
+        }
+    }
+
+    /** How far a clock's rate may be off: the given share, or far more with {@link Flaw#CLOCKS_DRIFT}. */
+    public double clockDrift(double withoutFlaw) {
+        return has(Flaw.CLOCKS_DRIFT) ? FLAWED_CLOCK_DRIFT : withoutFlaw;
     }
 
     /** Keeps a line for the one who has to understand a failure. */

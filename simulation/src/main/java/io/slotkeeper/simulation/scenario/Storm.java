@@ -48,32 +48,18 @@ public final class Storm {
     private final List<FakeAgent> agents;
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
-    private final Set<Flaw> flaws;
     private boolean calm;
     private long stillUntilNanos;
     private long readyNanos;
 
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
         this.scenario = scenario;
-        this.flaws = flaws;
         this.random = new Random(scenario.seed());
         this.cluster = ReadyCluster.of(scenario.setup(), random, flaws, traced);
         this.raft = (FakeRaft) cluster.consensus();
         this.agents = List.copyOf(cluster.agents());
         agents.forEach(agent -> hosts.add(agent.name()));
         cluster.coordinators().forEach(coordinator -> hosts.add(coordinator.name()));
-        if (flaws.contains(Flaw.SYNC_NOT_HELD)) {
-            cluster.redis().feedAtOnce();
-        }
-        if (flaws.contains(Flaw.FENCE_LEAKS)) {
-            cluster.redis().leakFences();
-        }
-        if (flaws.contains(Flaw.LINK_NOT_WATCHED)) {
-            cluster.redis().hideBrokenLinks();
-        }
-        if (flaws.contains(Flaw.EPOCHS_COLLIDE)) {
-            cluster.redis().commands().rememberFormer();
-        }
     }
 
     FakeCluster cluster() {
@@ -116,9 +102,7 @@ public final class Storm {
     }
 
     private void drawClocks() {
-        double drift = flaws.contains(Flaw.CLOCKS_DRIFT)
-                ? 0.15
-                : scenario.setup().weather().clockDrift();
+        double drift = cluster.clockDrift(scenario.setup().weather().clockDrift());
         agents.forEach(agent -> agent.clockRate(rate(drift)));
         cluster.coordinators().forEach(c -> c.process().clockRate(rate(drift)));
     }

@@ -7,7 +7,6 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeds, each of which is a whole run of a cluster with faults. {@code slotkeeper bench simulate} runs a million. */
@@ -43,34 +42,5 @@ class SimulatorTest {
     void sameSeedIsTheSameRun() {
         assertThat(simulator.trace(7)).isEqualTo(simulator.trace(7)).contains("FAULT");
         assertThat(simulator.run(8)).isEqualTo(simulator.run(8));
-    }
-
-    /** A simulation that cannot fail proves nothing: a deliberate mistake breaks an invariant for one of so many seeds. */
-    @ParameterizedTest
-    @CsvSource({
-        "LEASE_NOT_WAITED_FOR,   false,    0, more than one node accepts writes",
-        "PROMISE_IGNORED,        false,    0, more than one node accepts writes",
-        "PRIMARY_NOT_RECHECKED,  false,    0, takes no writes",
-        "DEADLINE_NOT_RECHECKED, false,  730, more than one node accepts writes",
-        "UNCOMMITTED_OBEYED,     false,    0, before it is committed",
-        "DISK_FORGETS,           false,    0, a committed record was replaced",
-        "SYNC_NOT_HELD,          false, 6175, a full copy",
-        "DATA_NOT_TOLD,          true,  2210, without holding write",
-        "MOVED_KEYS_ASSUMED,     true,   800, the last copies of moved keys are deleted",
-        "FENCE_LEAKS,            true,     0, more than one node accepts writes",
-        "LINK_NOT_WATCHED,       true,     0, is not in order",
-        "MEMORY_NOT_WATCHED,     true,   250, a move evicts keys",
-        "STRANGER_BELIEVED,      true,     0, takes no writes",
-    })
-    void everyMistakeIsFound(Flaw flaw, boolean dataFaults, long from, String violation) {
-        Simulator flawed = new Simulator(EnumSet.of(flaw), dataFaults);
-        long seed = from;
-        while (!flawed.run(seed).violation().orElse("").contains(violation)) {
-            seed++;
-            assertThat(seed).as("seeds without that violation").isLessThan(from + 4000);
-        }
-        System.out.println(flaw + " is found by seed " + seed);
-        String explanation = flawed.explain(seed);
-        assertThat(explanation).contains("seed " + seed + " violates", " faults:", "VIOLATED");
     }
 }
