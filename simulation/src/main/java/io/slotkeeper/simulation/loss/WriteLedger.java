@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Every acknowledged write as clients saw it, and every {@link Rollback}. Entries are only added. */
 final class WriteLedger {
-    private final Map<Write, Acknowledgement> acknowledgements = new IdentityHashMap<>();
+    private final IdentityHashMap<Write, Acknowledgement> acknowledgements = new IdentityHashMap<>();
     private final Map<String, Served> served = new HashMap<>();
     private final List<Rollback> rollbacks = new ArrayList<>();
 
