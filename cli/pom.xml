@@ -132,18 +132,41 @@
       <resource>
         <directory>src/main/resources</directory>
         <includes>
-          <include>**/version.properties</include>
+          <include>**/slotkeeper-build.properties</include>
         </includes>
         <filtering>true</filtering>
       </resource>
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <exclude>**/version.properties</exclude>
+          <exclude>**/slotkeeper-build.properties</exclude>
         </excludes>
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Sets build.commit for slotkeeper-build.properties, unless -Dbuild.commit is given. -->
+            <id>find-commit</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="${project.basedir}/src/build/find-commit.xml" dir="${project.basedir}/.." inheritAll="false">
+                  <property name="output" location="${project.build.directory}/commit.properties"/>
+                </ant>
+                <property file="${project.build.directory}/commit.properties"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

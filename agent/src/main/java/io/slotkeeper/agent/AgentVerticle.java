@@ -18,6 +18,7 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAcks;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.FencedImports;
+import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -75,6 +76,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     public Future<?> start() {
         NodeSettings settings = new NodeSettings();
         metrics = new AgentMetrics(registry, () -> notReady().isEmpty());
+        BuildInfo.current().bindTo(registry);
         options.serving().identity().ifPresent(own -> own.measure(registry));
         node = new NodeWatch(vertx, options, settings, this);
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));

@@ -257,7 +257,8 @@ class NodeProblemIT {
             assertThat(body(port, "/health/live")).contains("live");
             assertThat(body(port, "/health/ready")).contains("ready");
             assertThat(body(port, "/metrics"))
-                    .contains("slotkeeper_agent_heartbeats_total", "order=\"configure\"", "slotkeeper_agent_node_up 1");
+                    .contains("slotkeeper_agent_heartbeats_total", "order=\"configure\"", "slotkeeper_agent_node_up 1")
+                    .containsPattern("(?m)^slotkeeper_build_info\\{commit=\"\\w+\",version=\".+\"} 1$");
             harness.redis.server(0).kill9();
             harness.await(0, report -> report.process() == ProcessState.GONE);
             assertThat(body(port, "/health/ready")).contains("GONE");

@@ -1,27 +1,17 @@
 package io.slotkeeper.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Properties;
+import io.slotkeeper.bus.BuildInfo;
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code --version} prints; the build writes the number into a resource. */
+/** The output of {@code --version}. Scripts parse the first two lines, so new information goes below them. */
 final class VersionText implements IVersionProvider {
     @Override
     public String[] getVersion() {
+        BuildInfo build = BuildInfo.current();
         return new String[] {
-            "slotkeeper " + number(), "Java ${java.version} (${java.vendor}), ${os.name} ${os.version} ${os.arch}"
+            "slotkeeper " + build.version(),
+            "Java ${java.version} (${java.vendor}), ${os.name} ${os.version} ${os.arch}",
+            "commit " + build.commit()
         };
-    }
-
-    private static String number() {
-        try (InputStream in = VersionText.class.getResourceAsStream("version.properties")) {
-            Properties properties = new Properties();
-            properties.load(in);
-            return properties.getProperty("version");
-        } catch (IOException e) {
-            throw new UncheckedIOException("version.properties is missing in the jar", e);
-        }
     }
 }

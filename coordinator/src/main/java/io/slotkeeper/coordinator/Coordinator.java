@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;
@@ -83,6 +84,7 @@ public final class Coordinator {
                 options.control(),
                 options.drills(),
                 registry);
+        BuildInfo.current().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
     }

@@ -3,8 +3,12 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.testkit.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +46,17 @@ class InterfacesIT {
         CommandResult history = cluster.cli("history", "-o", "json", "--limit", "5");
         assertThat(history.code()).isZero();
         assertThat(history.out()).contains("PRIMARY_ACTIVATED");
+    }
+
+    @Test
+    void theCoordinatorExportsItsBuild(SystemCluster cluster) throws IOException {
+        BuildInfo build = BuildInfo.current();
+        URI metrics = URI.create(cluster.rest().base() + "/metrics");
+        try (InputStream in = metrics.toURL().openStream()) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .contains("slotkeeper_build_info{commit=\"%s\",version=\"%s\"} 1"
+                            .formatted(build.commit(), build.version()));
+        }
     }
 
     @Test

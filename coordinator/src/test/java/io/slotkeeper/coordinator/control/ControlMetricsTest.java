@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
@@ -25,6 +26,7 @@ class ControlMetricsTest {
     @Test
     void everyMetricHasAHelpTextAndIsDocumented() throws IOException {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        BuildInfo.current().bindTo(registry);
         new CoordinatorMetrics(registry);
         ControlMetrics metrics = new ControlMetrics(registry);
         metrics.noted("AGENT_LOST");
