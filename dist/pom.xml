@@ -118,6 +118,10 @@
               <target>
                 <delete dir="${project.build.directory}/libraries"/>
                 <delete dir="${project.build.directory}/kubernetes"/>
+                <!-- The Dockerfile adds every archive that it finds, including those of an earlier version. -->
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="slotkeeper*.tar.gz slotkeeper*.deb" excludes="*-${project.version}.tar.gz *_${project.version}_all.deb"/>
+                </delete>
               </target>
             </configuration>
           </execution>

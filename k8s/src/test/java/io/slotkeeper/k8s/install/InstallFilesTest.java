@@ -104,8 +104,7 @@ class InstallFilesTest {
     /** An image that is always pulled cannot be loaded into the machines; one that changes under its tag is never rolled out. */
     @Test
     void imagesAreThoseOfThisVersion() throws IOException {
-        assertThat(Files.readString(Path.of("../pom.xml")))
-                .contains("<version>" + Images.VERSION + "-SNAPSHOT</version>");
+        assertThat(Files.readString(Path.of("../pom.xml"))).contains("<version>" + Images.VERSION + "</version>");
         JsonNode operator = YAML.readTree(file("manifests/deployment.yaml")).at("/spec/template/spec/containers/0");
         assertThat(operator.path("image").asText()).isEqualTo("ghcr.io/slotkeeper/operator:" + Images.VERSION);
         assertThat(operator.path("imagePullPolicy").asText()).isEqualTo("IfNotPresent");
