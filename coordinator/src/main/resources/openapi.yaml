@@ -5,7 +5,8 @@ info:
   summary: The slot map of a Redis Cluster, its changes, and planned or forced promotions.
   description: >-
     Any coordinator answers reads. Errors are RFC 9457 problem documents whose code is stable. Frames, the event bus and
-    the TCP bridge are described in docs/protocol.md.
+    the TCP bridge are described in docs/protocol.md. Later releases may add fields to any response, so clients must
+    ignore fields that they do not know. Request bodies with unknown fields are rejected.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:8080
@@ -975,7 +976,6 @@ components:
     NodeRef:
       type: object
       required: [id, host, port, zone]
-      additionalProperties: false
       properties:
         id: {type: string, pattern: '^[0-9a-f]{40}$'}
         host: {type: string}
@@ -985,7 +985,6 @@ components:
           type: object
           description: Where clients outside reach it, when that is not its own address
           required: [host, port]
-          additionalProperties: false
           properties:
             host: {type: string}
             port: {type: integer, minimum: 1, maximum: 65535}
@@ -1003,7 +1002,6 @@ components:
     Shard:
       type: object
       required: [id, epoch, slots, state, primary, replicas]
-      additionalProperties: false
       properties:
         id: {type: string}
         epoch: {type: integer, format: int64, minimum: 0}
@@ -1014,7 +1012,6 @@ components:
     Snapshot:
       type: object
       required: [type, version, shards, migrations]
-      additionalProperties: false
       properties:
         type: {const: snapshot}
         version: {$ref: '#/components/schemas/Version'}
@@ -1026,7 +1023,6 @@ components:
       items:
         type: object
         required: [from, to, slots]
-        additionalProperties: false
         properties:
           from: {type: string, description: Their owner}
           to: {type: string}
@@ -1034,7 +1030,6 @@ components:
     Change:
       type: object
       required: [type, version, cause, shards, removedShards]
-      additionalProperties: false
       properties:
         type: {const: change}
         version: {$ref: '#/components/schemas/Version'}
@@ -1049,7 +1044,6 @@ components:
     Location:
       type: object
       required: [slot, shard, version, primary, replicas]
-      additionalProperties: false
       properties:
         slot: {type: integer, minimum: 0, maximum: 16383}
         shard: {type: string}
@@ -1059,7 +1053,6 @@ components:
     ShardStatus:
       type: object
       required: [id, epoch, slots, state, primary, replicas, slotCount, refusal, maxLagBytes, leaseMillis, silenceMillis, findings]
-      additionalProperties: false
       properties:
         id: {type: string}
         epoch: {type: integer, format: int64, minimum: 0}
@@ -1078,14 +1071,12 @@ components:
           items:
             type: object
             required: [code, text]
-            additionalProperties: false
             properties:
               code: {type: string}
               text: {type: string}
     Shards:
       type: object
       required: [version, shards]
-      additionalProperties: false
       properties:
         version: {$ref: '#/components/schemas/Version'}
         shards: {type: array, items: {$ref: '#/components/schemas/ShardStatus'}}
@@ -1094,7 +1085,6 @@ components:
       description: What is null is not known, as the node has not been heard of or does not answer
       required: [id, host, port, zone, agent, shard, role, process, agentAlive, reportAgeMillis, lagBytes,
         drained, serverVersion, offset, keys, linkUp, load, problem, problemText, note]
-      additionalProperties: false
       properties:
         id: {type: [string, 'null'], pattern: '^[0-9a-f]{40}$'}
         host: {type: [string, 'null']}
@@ -1119,13 +1109,11 @@ components:
     Nodes:
       type: object
       required: [nodes]
-      additionalProperties: false
       properties:
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeStatus'}}
     HistoryEntry:
       type: object
       required: [sequence, at, atMillis, version, shard, event, code, text, figures]
-      additionalProperties: false
       properties:
         sequence: {type: integer, format: int64, minimum: 1}
         at: {type: string, format: date-time}
@@ -1142,20 +1130,17 @@ components:
     History:
       type: object
       required: [history]
-      additionalProperties: false
       properties:
         history: {type: array, items: {$ref: '#/components/schemas/HistoryEntry'}}
     Operations:
       type: object
       required: [operations]
-      additionalProperties: false
       properties:
         operations: {type: array, items: {$ref: '#/components/schemas/Operation'}}
       example: {operations: []}
     Operation:
       type: object
       required: [id, kind, state, code, text, reason, waitingFor, shard, startedAt, endedAt, progress, nodes, moves]
-      additionalProperties: false
       properties:
         warnings: {$ref: '#/components/schemas/Warnings'}
         id: {type: integer, minimum: 1}
@@ -1177,7 +1162,6 @@ components:
     Progress:
       type: object
       required: [slots, slotsDone, slotsOpen, slotsWaiting, slotsSkipped, keys, bytes, keysTotal, keysPerSecond, bytesPerSecond, etaMillis]
-      additionalProperties: false
       properties:
         slots: {type: integer, description: That the operation moves}
         slotsDone: {type: integer}
@@ -1196,7 +1180,6 @@ components:
       items:
         type: object
         required: [id, agent, host, port]
-        additionalProperties: false
         properties:
           id: {type: string, pattern: '^[0-9a-f]{40}$'}
           agent: {type: string}
@@ -1207,7 +1190,6 @@ components:
       items:
         type: object
         required: [from, to, count, slots]
-        additionalProperties: false
         properties:
           from: {type: string}
           to: {type: string}
@@ -1218,7 +1200,6 @@ components:
       items:
         type: object
         required: [from, to, count, slots, keys, bytes, biggestKeyBytes, bigKeySlots, targetMemoryLeft]
-        additionalProperties: false
         properties:
           from: {type: string}
           to: {type: string}
@@ -1237,7 +1218,6 @@ components:
     Plan:
       type: object
       required: [dryRun, kind, text, shard, slots, nodes, moves, problems]
-      additionalProperties: false
       properties:
         dryRun: {const: true}
         warnings: {$ref: '#/components/schemas/Warnings'}
@@ -1253,7 +1233,6 @@ components:
           items:
             type: object
             required: [code, shard, text]
-            additionalProperties: false
             properties:
               code: {type: string}
               shard: {type: string}
@@ -1289,7 +1268,6 @@ components:
     SlotContent:
       type: object
       required: [slot, shard, keys, bytes, biggestKeyBytes]
-      additionalProperties: false
       properties:
         slot: {type: integer, minimum: 0, maximum: 16383}
         shard: {type: string}
@@ -1300,7 +1278,6 @@ components:
     Load:
       type: [object, 'null']
       description: What the node has to do, as its agent tells it every two seconds; null when it does not
-      additionalProperties: false
       properties:
         memoryBytes: {type: [integer, 'null'], format: int64}
         memoryLimitBytes: {type: [integer, 'null'], format: int64, description: 0 for none}
@@ -1311,7 +1288,6 @@ components:
     Trends:
       type: object
       required: [fromMillis, stepMillis, figures]
-      additionalProperties: false
       properties:
         fromMillis: {type: integer, format: int64, description: When the first value begins, milliseconds since 1970}
         stepMillis: {type: integer}
@@ -1326,7 +1302,6 @@ components:
       items:
         type: object
         required: [id, present, url]
-        additionalProperties: false
         properties:
           id: {type: string}
           present: {type: boolean, description: It is a member of the cluster now}
@@ -1334,14 +1309,12 @@ components:
     Group:
       type: object
       required: [coordinators]
-      additionalProperties: false
       properties:
         coordinators:
           type: array
           items:
             type: object
             required: [id, address, votes, leads]
-            additionalProperties: false
             properties:
               id: {type: string}
               address: {type: string, description: 'host:port of its log'}
@@ -1358,7 +1331,6 @@ components:
     GroupChanged:
       type: object
       required: [id, text]
-      additionalProperties: false
       properties:
         id: {type: string}
         text: {type: string}
@@ -1366,7 +1338,6 @@ components:
     Status:
       type: object
       required: [id, leader, clusterId, version, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
-      additionalProperties: false
       properties:
         access: {type: string, enum: [read, admin], description: What whoever asked may do here}
         coordinators: {$ref: '#/components/schemas/Coordinators'}
@@ -1383,7 +1354,6 @@ components:
           items:
             type: object
             required: [shard, leftMillis, reason]
-            additionalProperties: false
             properties:
               shard: {type: [string, 'null'], description: No shard for all shards}
               leftMillis: {type: integer, format: int64, minimum: 0}
@@ -1440,7 +1410,6 @@ components:
     Declared:
       type: object
       required: [revision, users, settings, functions]
-      additionalProperties: false
       properties:
         revision: {type: integer, format: int64, minimum: 0, description: Grows by one with every change}
         users:
@@ -1448,7 +1417,6 @@ components:
           items:
             type: object
             required: [name, rules, passwords]
-            additionalProperties: false
             properties:
               name: {type: string}
               rules: {type: string}
@@ -1458,7 +1426,6 @@ components:
           items:
             type: object
             required: [name, value]
-            additionalProperties: false
             properties:
               name: {type: string}
               value: {type: string}
@@ -1467,7 +1434,6 @@ components:
           items:
             type: object
             required: [name, code]
-            additionalProperties: false
             properties:
               name: {type: string}
               code: {type: string}
@@ -1489,7 +1455,6 @@ components:
     Upkept:
       type: object
       required: [shard, node, leftMillis, text]
-      additionalProperties: false
       properties:
         shard: {type: [string, 'null'], description: No shard for all shards and for a node without one}
         node: {type: [string, 'null'], pattern: '^[0-9a-f]{40}$', description: The drained node}
@@ -1502,14 +1467,12 @@ components:
       items:
         type: object
         required: [code, text]
-        additionalProperties: false
         properties:
           code: {type: string, example: USERS_DIFFER}
           text: {type: string}
     Promoted:
       type: object
       required: [version, primary, tookMillis, blockedMillis]
-      additionalProperties: false
       properties:
         version: {$ref: '#/components/schemas/Version'}
         primary: {$ref: '#/components/schemas/NodeRef'}
@@ -1526,7 +1489,6 @@ components:
     PlannedPromotion:
       type: object
       required: [dryRun, version, primary, loss]
-      additionalProperties: false
       properties:
         dryRun: {type: boolean, enum: [true]}
         version: {$ref: '#/components/schemas/Version'}
@@ -1610,7 +1572,6 @@ components:
     DrillBegun:
       type: object
       required: [fault, text, dryRun]
-      additionalProperties: false
       properties:
         fault: {$ref: '#/components/schemas/Fault'}
         text: {type: string}
@@ -1625,14 +1586,12 @@ components:
     Live:
       type: object
       required: [status]
-      additionalProperties: false
       properties:
         status: {const: live}
       example: {status: live}
     Ready:
       type: object
       required: [status, text]
-      additionalProperties: false
       properties:
         status: {const: ready}
         text: {type: string}
@@ -1641,7 +1600,6 @@ components:
       type: object
       description: RFC 9457
       required: [type, title, status, detail, code, instance]
-      additionalProperties: false
       properties:
         type: {type: string, format: uri}
         title: {type: string}

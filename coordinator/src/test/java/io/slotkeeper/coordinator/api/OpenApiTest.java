@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -68,6 +69,62 @@ class OpenApiTest {
                         document.at(ref.substring(1)).isMissingNode())
                 .as(ref)
                 .isFalse());
+    }
+
+    /** A client that validates responses against this document must keep working when a later release adds a field. */
+    @Test
+    void responsesAllowAdditionalProperties() {
+        Set<String> visited = new TreeSet<>();
+        Set<String> closed = new TreeSet<>();
+        document.findValues("responses").forEach(responses -> findClosed(responses, "responses", visited, closed));
+        // The WebSocket frames are no response of any operation, so check every schema that is not a request body.
+        Set<String> requests = new TreeSet<>();
+        document.findValues("requestBody").forEach(body -> findClosed(body, "request", requests, new TreeSet<>()));
+        document.at("/components/schemas").properties().forEach(schema -> {
+            String ref = "#/components/schemas/" + schema.getKey();
+            if (!requests.contains(ref)) {
+                findClosed(schema.getValue(), ref, visited, closed);
+            }
+        });
+
+        assertThat(visited).contains("#/components/schemas/Operation", "#/components/schemas/Problem");
+        assertThat(closed).as("response schemas that forbid new fields").isEmpty();
+    }
+
+    /** Collects the locations of all schemas below {@code node} that forbid unknown fields, following references. */
+    private void findClosed(JsonNode node, String location, Set<String> visited, Set<String> closed) {
+        if (!node.path("additionalProperties").asBoolean(true)
+                || !node.path("unevaluatedProperties").asBoolean(true)) {
+            closed.add(location);
+        }
+        if (node.has("$ref") && visited.add(node.path("$ref").asText())) {
+            findClosed(resolved(node), node.path("$ref").asText(), visited, closed);
+        }
+        node.forEach(child -> findClosed(child, location, visited, closed));
+    }
+
+    @Test
+    void theseTestsRejectUndocumentedResponseFields() {
+        JsonNode schema = parse("{\"$ref\":\"#/components/schemas/Shards\"}");
+        JsonNode response = parse(api.get("/v1/shards").body());
+        assertFits("shards", schema, response);
+
+        ((ObjectNode) response.at("/shards/0/primary")).put("addedLater", 1);
+
+        assertThatThrownBy(() -> assertFits("shards", schema, response))
+                .hasMessageContaining("undocumented fields in shards")
+                .hasMessageContaining("addedLater");
+    }
+
+    @Test
+    void everyRequestBodyRejectsUnknownFields() {
+        document.path("paths").properties().forEach(path -> {
+            if (path.getValue().path("post").has("requestBody")) {
+                HttpResponse<String> response = post(path.getKey().replace("{id}", "1"), "{\"addedLater\":1}");
+                check("post", path.getKey(), response, 400);
+                assertThat(response.body()).as(path.getKey()).contains("addedLater");
+            }
+        });
     }
 
     @Test
@@ -324,6 +381,26 @@ class OpenApiTest {
         ObjectNode whole = schema.deepCopy();
         whole.set("components", document.path("components"));
         assertThat(SCHEMAS.getSchema(whole).validate(value)).as(what).isEmpty();
+        assertThat(SCHEMAS.getSchema(closed(whole)).validate(value))
+                .as("undocumented fields in " + what)
+                .isEmpty();
+    }
+
+    /**
+     * Returns a copy in which objects allow only their documented properties. The published response schemas are open so
+     * that later releases can add fields, but this release must document every field that it sends.
+     */
+    private static JsonNode closed(JsonNode schema) {
+        JsonNode copy = schema.deepCopy();
+        closeInPlace(copy);
+        return copy;
+    }
+
+    private static void closeInPlace(JsonNode node) {
+        node.forEach(OpenApiTest::closeInPlace);
+        if (node instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
+            object.put("additionalProperties", false);
+        }
     }
 
     private static JsonNode parse(String text) {
