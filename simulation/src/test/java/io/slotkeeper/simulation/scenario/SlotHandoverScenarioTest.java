@@ -1,0 +1,101 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+/** A migration must not hand slots over in a way that lets gossip delete their keys. */
+class SlotHandoverScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(2, 1);
+    private final FakeAgent source = cluster.primaryOf("s1");
+
+    /** The silent node may be a former primary, and the new leader does not know its config epoch. */
+    @Test
+    void aNewLeaderMovesNoSlotsWhileAPossibleFormerPrimaryHasNotReported() {
+        cluster.crash(source);
+        await(() -> cluster.isActive("s1", 2), 1000);
+        source.stop();
+        cluster.restartCoordinators();
+        cluster.run(12_000);
+
+        Operation move = AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+
+        assertThat(cluster.runUntil(this::hasSwitched, 5000)).isFalse();
+        source.restart();
+        cluster.start(source, false);
+        assertThat(AskedOperations.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+    }
+
+    /** Nodes that know the source's claim would reject the successor's, and the successor would then delete the keys. */
+    @Test
+    void theSuccessorInANewShardIsPromotedWithoutSlotsThatTheSourceStillClaims() {
+        FakeAgent first = AskedOperations.spare(cluster);
+        FakeAgent second = AskedOperations.spare(cluster);
+        cluster.run(3000); // An agent refuses promotions right after it has started.
+        AskedOperations.accepted(
+                cluster, AskedOperations.request(OperationKind.ADD_SHARD, "s3", first.name(), second.name()));
+        await(this::hasSwitched, 20_000);
+        List<FakeAgent> sources = List.of(source, cluster.primaryOf("s2"));
+        for (FakeAgent agent : sources) {
+            agent.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+            cluster.isolate(agent);
+        }
+        cluster.run(700);
+        FakeAgent successor = cluster.replicasOf("s3").get(0);
+
+        cluster.crash(cluster.primaryOf("s3"));
+
+        await(() -> cluster.isActive("s3", 2), 500);
+        assertThat(cluster.primaryOf("s3")).isSameAs(successor);
+        assertThat(successor.node().slots().isEmpty()).isTrue();
+        cluster.healNetwork();
+        await(() -> !cluster.log().state().operations().hasLive(), 60_000);
+        assertThat(successor.node().slots()).isEqualTo(cluster.shard("s3").slots());
+    }
+
+    /** A former primary of the target that learns of the new owner could no longer become its replica and keep its keys. */
+    @Test
+    void theNewOwnerIsNotAnnouncedUntilItsDataIsVerifiedAfterARestart() {
+        FakeAgent target = cluster.primaryOf("s2");
+        List.of("s1", "s2").forEach(shard -> cluster.replicasOf(shard).get(0).next(OrderType.SET_SLOTS, Reaction.FAIL));
+        Operation move = AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+        await(() -> announcements(target) > 0, 20_000);
+        long sent = announcements(target);
+
+        cluster.delayNext(OrderType.ALLOW_SYNC, 1500);
+        target.node().disk.appendOnly(false);
+        target.node().disk.save(target.node());
+        cluster.restartUnseen(target, false);
+        await(() -> !target.node().syncHeld, 10_000);
+
+        assertThat(announcements(target)).isEqualTo(sent);
+        assertThat(AskedOperations.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+    }
+
+    /** Counts the commands that name the new owner to nodes other than the source and the target. */
+    private long announcements(FakeAgent target) {
+        return cluster.sent(SlotOrder.SetSlots.class).stream()
+                .filter(send ->
+                        !send.agent().equals(source.name()) && !send.agent().equals(target.name()))
+                .count();
+    }
+
+    private boolean hasSwitched() {
+        return cluster.log().state().operations().windows().anyMatch(w -> w.state() == MoveWindow.State.SWITCHED);
+    }
+
+    private void await(BooleanSupplier condition, long millis) {
+        assertThat(cluster.runUntil(condition, millis)).as(cluster::trace).isTrue();
+    }
+}
