@@ -59,9 +59,12 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
                 users, values(declared.path("settings"), "value"), values(declared.path("functions"), "code"));
     }
 
-    private static Map<String, String> values(JsonNode list, String field) {
+    /** One field of each element, by name. The text is kept exactly: the code of a library has line breaks. */
+    static Map<String, String> values(JsonNode list, String field) {
         Map<String, String> values = new TreeMap<>();
-        Json.elements(list).forEach(each -> values.put(Json.text(each.path("name")), Json.text(each.path(field))));
+        Json.elements(list)
+                .forEach(each ->
+                        values.put(each.path("name").asText(), each.path(field).asText()));
         return values;
     }
 
