@@ -23,7 +23,7 @@ function Phases({ figures }) {
 /** What else is worth telling; numbers that the sentence has are not repeated. */
 function facts({ figures }) {
   return [
-    figures.estimatedLossBytes !== undefined && (figures.estimatedLossBytes === 0 ? 'nothing lost' : `${bytes(figures.estimatedLossBytes)} of writes lost`),
+    figures.estimatedLossBytes !== undefined && `estimated loss: ${figures.estimatedLossBytes < 0 ? 'unknown' : bytes(figures.estimatedLossBytes)}`,
     figures.tookMillis > 0 && `took ${duration(figures.tookMillis)}`,
     figures.forMillis > 0 && `for ${duration(figures.forMillis)}`,
   ].filter(Boolean).join(', ');

@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Resumed;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,7 @@ import java.util.Optional;
  *                             has been written to                               APART
  * lineages ({@link Lineage}): the primary's is empty, and it has far fewer keys LESS
  *                             alike, and the replica is beyond its dump         LESS
+ *                             alike, and each has writes after that dump        APART
  *                             alike, its file does not say where it ends, the
  *                             replica has writes after the note, and
  *                                 the primary has no more keys, and has taken
@@ -186,7 +188,10 @@ public enum Coverage {
      */
     private static Coverage ofSameNote(NodeSight primary, NodeSight replica) {
         if (!primary.view().orElseThrow().resumed().replicationId().isEmpty()) {
-            return isBeyondDump(primary, replica) ? LESS : ALL;
+            if (isBeyondDump(primary, replica)) {
+                return LESS;
+            }
+            return hasWritesAfterDump(primary, replica) ? APART : ALL;
         }
         if (replica.data().filter(DataReport::beyondNote).isEmpty()) {
             return ALL;
@@ -205,6 +210,14 @@ public enum Coverage {
     /** Offsets go on through a promotion: a primary that died before it could note one may have fed the replica under another id. */
     private static boolean isBeyondDump(NodeSight primary, NodeSight replica) {
         return replica.view().orElseThrow().synced() && replica.offset() > primary.offset();
+    }
+
+    /** The replica received more of the old history than the RDB holds, and not only pings. */
+    private static boolean hasWritesAfterDump(NodeSight primary, NodeSight replica) {
+        Resumed dump = primary.view().orElseThrow().resumed();
+        return dump.replicationId().equals(replica.view().orElseThrow().replicationId())
+                && replica.offset() >= dump.offset()
+                && replica.data().filter(DataReport::beyondNote).isPresent();
     }
 
     /** The replica holds more of what was on the disks: that counts unless the primary has been written to since. */

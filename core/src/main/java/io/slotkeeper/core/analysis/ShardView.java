@@ -3,6 +3,7 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.slot.SlotSet;
@@ -48,6 +49,16 @@ public record ShardView(
 
     public Optional<NodeSight> replica(NodeId id) {
         return replicas.stream().filter(r -> r.id().equals(id)).findFirst();
+    }
+
+    /**
+     * Whether the primary of the map, as last reported, runs on data from its own disk that has not been compared with the replicas yet. It may have
+     * become a replica since.
+     */
+    public boolean isPrimaryUnverified() {
+        return primary.view()
+                .filter(view -> view.syncHeld() && view.config().syncDelaySeconds() != NodeConfig.DELAY_OF_ELECTED)
+                .isPresent();
     }
 
     /** Slots that a node of the shard has marked as on their way, although no operation moves them. */

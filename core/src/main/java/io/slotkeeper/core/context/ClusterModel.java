@@ -270,15 +270,16 @@ public abstract sealed class ClusterModel permits LoopContext {
                 primary.flatMap(p -> sightings.sees(node.id(), p, now)),
                 links.millis(node.id()),
                 data,
-                data.isEmpty() && alive && isToldOfSoon(session.get()),
+                data.isEmpty() && alive && isDataAwaited(session.get()),
                 session.flatMap(news::conditionOf),
                 news.killed(node, session),
                 sightings.isUsurped(node.id(), now),
                 abandoned);
     }
 
-    private boolean isToldOfSoon(AgentSession session) {
-        return now.millisSince(session.processSinceNanos()) < DATA_IS_TOLD_WITHIN_MILLIS;
+    /** A data report may be lost, as in a partition. An agent that has sent one before will send the next within a second. */
+    private boolean isDataAwaited(AgentSession session) {
+        return now.millisSince(session.processSinceNanos()) < DATA_IS_TOLD_WITHIN_MILLIS || news.isDataAwaited(session);
     }
 
     /** A primary may not have noted yet that it has outlived a successor. */

@@ -64,7 +64,7 @@ public record FailoverPlanner(FailoverSettings settings) {
         }
         NodeSight best = eligible.get(0);
         boolean fenceFirst = finding.code().action() == Action.FENCE_AND_PROMOTE;
-        return new Decision.Promote(finding, best, fenceFirst, view.lagBytes(best));
+        return new Decision.Promote(finding, best, fenceFirst, LossEstimate.bytes(view, best));
     }
 
     private Optional<SkipReason> guard(ShardView view, Finding finding, GuardContext context) {

@@ -5,9 +5,28 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
-/** What the promotion of a replica by hand costs, in a sentence for whoever asked for it. Pure. */
+/** Estimates how many acknowledged writes a failover to a replica loses. Pure. */
 public final class LossEstimate {
     private LossEstimate() {}
+
+    /**
+     * The bytes that the replica lacked at the primary's last heartbeat, or -1 if that is unknown. The offset of a restarted primary says nothing
+     * about the writes that its previous process had.
+     */
+    public static long bytes(ShardView view, NodeSight replica) {
+        return view.isPrimaryUnverified() ? -1 : view.lagBytes(replica);
+    }
+
+    /** The sentence for the history that reports the loss of an automatic failover. */
+    public static String summary(long bytes) {
+        if (bytes < 0) {
+            return "Writes that it had not received are lost; the amount is unknown.";
+        }
+        return bytes == 0
+                ? "Writes after the old primary's last heartbeat may be lost."
+                : "The last " + bytes
+                        + " bytes of writes before the old primary's last heartbeat, and any after it, may be lost.";
+    }
 
     /** How old the replica's data is, and what is lost with the primary. */
     public static String text(ShardView view, NodeSight replica) {
@@ -26,6 +45,9 @@ public final class LossEstimate {
         if (lag < 0) {
             return name + " holds " + keys(state) + " of another history than " + former + ", which had "
                     + primary.get().keys() + "; what it lacks is lost, and nobody can tell how much that is.";
+        }
+        if (view.isPrimaryUnverified()) {
+            return former + " has restarted, and its data is not verified. " + summary(-1);
         }
         if (lag == 0) {
             return "Nothing is lost that the leader had heard of.";

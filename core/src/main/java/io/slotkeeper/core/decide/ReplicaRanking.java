@@ -1,5 +1,6 @@
 package io.slotkeeper.core.decide;
 
+import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.NodeId;
@@ -69,13 +70,9 @@ public record ReplicaRanking(
     }
 
     /** The primary is up without its data, and this replica is empty or has synced from the restarted process. */
-    private boolean isNoBetter(NodeView state) {
+    private boolean isNoBetter(NodeSight replica, NodeView state) {
         return view.primary().isUp()
-                && (state.keys() == 0
-                        || view.primary()
-                                .view()
-                                .filter(primary -> primary.replicationId().equals(state.replicationId()))
-                                .isPresent());
+                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && Evidence.restartedEmpty(view)));
     }
 
     /**
@@ -112,7 +109,7 @@ public record ReplicaRanking(
         if (!state.primary().equals(Optional.of(view.primary().id()))) {
             return Optional.of(Exclusion.FOLLOWS_ANOTHER);
         }
-        if (lastResort ? isNoBetter(state) : !state.synced() || isEmptied(replica, state)) {
+        if (lastResort ? isNoBetter(replica, state) : !state.synced() || isEmptied(replica, state)) {
             return Optional.of(Exclusion.NOT_SYNCED);
         }
         Exclusion bar = barred.get(replica.id());

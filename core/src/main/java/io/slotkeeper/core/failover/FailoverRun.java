@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
@@ -113,8 +114,15 @@ final class FailoverRun extends PromotionRun {
                 && sight.view().filter(NodeView::synced).isEmpty();
         return candidateRun.isEmpty()
                 && (emptied
+                        || hasSyncedFromRestartedFormer(sight)
                         || (context.sight(former).isGone()
                                 && context.view(shard).lagBytes(sight) > Math.max(0, election.estimatedLossBytes())));
+    }
+
+    /** The old primary has restarted since the loss was estimated, and the candidate now holds no more than that process. */
+    private boolean hasSyncedFromRestartedFormer(NodeSight candidateSight) {
+        ShardView view = context.view(shard);
+        return election.estimatedLossBytes() >= 0 && view.isPrimaryUnverified() && view.lagBytes(candidateSight) >= 0;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Coverage;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.Finding;
@@ -12,6 +13,7 @@ import io.slotkeeper.core.decide.Decision;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.FailoverPlanner;
 import io.slotkeeper.core.decide.GuardContext;
+import io.slotkeeper.core.decide.LossEstimate;
 import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.decide.SkipReason;
 import io.slotkeeper.core.lease.Leases;
@@ -140,6 +142,24 @@ public final class Failovers {
             return;
         }
         NodeSight heir = holderOfData(view);
+        if (Leaderless.cannotTakeOver(heir)) {
+            askOperator(view, heir);
+        } else if (!retreat.isResting(view.shard())) {
+            reinstate(view, heir);
+        }
+    }
+
+    private void askOperator(ShardView view, NodeSight heir) {
+        String shard = view.shard().id();
+        String problem = "Shard " + shard + " has no primary, and " + heir.name()
+                + " cannot take over because it follows no node.";
+        String remedy = " `slotkeeper failover " + shard + "` promotes another node; writes that it lacks are lost.";
+        Finding finding = new Finding(AnalysisCode.WRONG_PRIMARY, problem);
+        notes.skipped(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
+    }
+
+    private void reinstate(ShardView view, NodeSight heir) {
+        String shard = view.shard().id();
         String text = view.primary().name() + " was demoted, and no node of shard " + shard + " is primary: "
                 + (heir.equals(view.primary())
                         ? "it takes its slots back."
@@ -147,25 +167,31 @@ public final class Failovers {
         elect(view, heir, text);
     }
 
-    /** The primary, unless it has lost its data: then the replica that holds most. */
+    /** The primary, unless a replica holds data that it has lost: then the replica with the most keys. */
     private static NodeSight holderOfData(ShardView view) {
-        return keysOf(view.primary()) > 0
-                ? view.primary()
-                : view.replicas().stream()
-                        .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
-                        .max(Comparator.comparingLong(Failovers::keysOf))
-                        .orElse(view.primary());
+        return view.replicas().stream()
+                .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
+                .filter(replica -> keysOf(view.primary()) == 0
+                        || (view.isPrimaryUnverified() && Coverage.of(view.primary(), replica) == Coverage.LESS))
+                .max(Comparator.comparingLong(Failovers::keysOf))
+                .orElse(view.primary());
     }
 
     private static long keysOf(NodeSight node) {
         return node.view().map(NodeView::keys).orElse(0L);
     }
 
-    /** What a replica lacks nobody can tell. */
+    /** The loss is unknown (-1), unless the primary takes its slots back and has not restarted. */
     private void elect(ShardView view, NodeSight candidate, String text) {
-        long loss = candidate.equals(view.primary()) ? 0 : -1;
+        long loss = candidate.equals(view.primary()) && !view.isPrimaryUnverified() ? 0 : -1;
         promotions.elect(
-                promotions.record(view.shard(), candidate, ElectionKind.FAILOVER, "PRIMARY_DEMOTED", loss, text),
+                promotions.record(
+                        view.shard(),
+                        candidate,
+                        ElectionKind.FAILOVER,
+                        "PRIMARY_DEMOTED",
+                        loss,
+                        loss == 0 ? text : text + " " + LossEstimate.summary(loss)),
                 PromotionTimes.now(context.now(), candidate));
     }
 
@@ -204,7 +230,7 @@ public final class Failovers {
         }
         freshReports.forget(view.shard().id());
         String text = decision.finding().text() + " " + decision.candidate().name() + " takes over shard "
-                + view.shard().id() + ".";
+                + view.shard().id() + ". " + LossEstimate.summary(decision.estimatedLossBytes());
         NodeSight primary = view.primary();
         String goneRun = primary.isGone() ? primary.runId() : "";
         PromotionTimes times = new PromotionTimes(

@@ -17,6 +17,14 @@ final class Leaderless {
         return view.primary().isUpAs(NodeRole.REPLICA) && !view.anyReplica(replica -> mayServe(view, replica));
     }
 
+    /**
+     * Whether the demoted primary follows no node. Redis 7.2 and 8 can get into that state, and refuse a takeover in it. Any other node may lack
+     * its newest writes, so the operator has to decide.
+     */
+    static boolean cannotTakeOver(NodeSight node) {
+        return node.view().flatMap(NodeView::primary).isEmpty();
+    }
+
     private static boolean mayServe(ShardView view, NodeSight node) {
         if (node.isUp()) {
             return node.view().filter(v -> !v.slots().isEmpty() && !v.fenced()).isPresent();

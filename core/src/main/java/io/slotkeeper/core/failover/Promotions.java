@@ -132,9 +132,7 @@ public final class Promotions {
         String text = "A " + request.kind().name().toLowerCase(Locale.ROOT) + " of shard " + shard.id() + " to "
                 + candidate.name() + " " + reason
                 + (request.kind() == ElectionKind.SWITCHOVER ? "" : " " + cost);
-        long loss = request.kind() == ElectionKind.SWITCHOVER
-                ? 0
-                : context.view(shard).lagBytes(candidate);
+        long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
         PrimaryElected record = record(shard, candidate, request.kind(), cause, loss, text);
         propose(
                 record,

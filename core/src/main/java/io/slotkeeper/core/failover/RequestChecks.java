@@ -75,9 +75,20 @@ final class RequestChecks {
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "the nodes of shard " + shard.id() + " are moving slots by themselves; try again in a second");
         }
-        return checkPrimary(request, context.view(shard))
+        ShardView view = context.view(shard);
+        Checked checked = checkPrimary(request, view)
                 .or(() -> checkTarget(request, shard))
-                .orElseGet(() -> choose(request, context.view(shard)));
+                .orElseGet(() -> choose(request, view));
+        boolean switchover = request.kind() == ElectionKind.SWITCHOVER;
+        return switchover && checked.refusal().isEmpty() && view.isPrimaryUnverified() ? unverified(view) : checked;
+    }
+
+    /** After a switchover the data would count as verified, and overwrite a replica that holds more. */
+    private static Checked unverified(ShardView view) {
+        return Checked.refused(
+                RefusalCode.OPERATION_IN_PROGRESS,
+                "primary " + view.primary().name() + " has restarted, and its data has not been compared with all"
+                        + " replicas yet; try again in a second, or see `slotkeeper status`");
     }
 
     /**
@@ -198,7 +209,10 @@ final class RequestChecks {
                 Map.of(),
                 context.notPromotable(),
                 request.kind() == ElectionKind.FAILOVER
-                        && (!view.primary().isUp() || isUndecided(view) || Evidence.restartedEmpty(view)));
+                        && (!view.primary().isUp()
+                                || isUndecided(view)
+                                || Evidence.restartedEmpty(view)
+                                || Leaderless.holds(view)));
         Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
                 ? unlinked(view, replica).or(() -> forgotten(view, replica))
                 : Optional.empty();

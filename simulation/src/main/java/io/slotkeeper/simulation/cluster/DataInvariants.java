@@ -138,7 +138,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     @Override
     public void overwrites(FakeNode primary, FakeNode replica) {
         cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " by " + primary.data
-                + " of " + nameOf(primary));
+                + " of " + nameOf(primary) + "; lineages [" + replica.lineage.text() + "] and ["
+                + primary.lineage.text() + "]");
         checker.onOverwrite(primary, replica);
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Which nodes have received the keys of slots that were copied: the source's are deleted only when their new owner is among them. What a
- * node loses later, by a restart, is a matter of {@link Histories}.
+ * node loses later, by a restart, is a matter of {@link DataInvariants}.
  */
 final class MovedKeys {
     private final FakeCluster cluster;

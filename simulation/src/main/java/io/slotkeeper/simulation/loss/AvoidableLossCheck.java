@@ -2,13 +2,14 @@ package io.slotkeeper.simulation.loss;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
+import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Losses that are violations even if the product reports them. A write is <em>protected</em> until an election or the operator chooses a data
@@ -25,9 +26,9 @@ final class AvoidableLossCheck {
     private final WriteLedger ledger;
     private final List<Choice> choices = new ArrayList<>();
     /** Nodes whose data set came from their own disk and lacks writes that they held before. */
-    private final Set<FakeNode> restartedWithLess = new HashSet<>();
-    /** Those of them that restarted while something else was wrong. */
-    private final Set<FakeNode> restartedDuringFault = new HashSet<>();
+    private final Map<FakeNode, Restart> restarts = new HashMap<>();
+
+    private record Restart(Lineage lineageOnDisk, boolean duringOtherFault) {}
 
     private record Choice(String shard, Write data, long nanos) {}
 
@@ -42,16 +43,11 @@ final class AvoidableLossCheck {
     }
 
     void promoted(FakeNode node) {
-        restartedWithLess.remove(node);
+        restarts.remove(node);
     }
 
     void restartedWithLess(FakeNode node, boolean duringOtherFault) {
-        restartedWithLess.add(node);
-        if (duringOtherFault) {
-            restartedDuringFault.add(node);
-        } else {
-            restartedDuringFault.remove(node);
-        }
+        restarts.put(node, new Restart(node.lineage, duringOtherFault));
     }
 
     void checkSwitchover(FakeNode candidate, FakeNode former) {
@@ -73,20 +69,20 @@ final class AvoidableLossCheck {
     }
 
     private Optional<Exemption> exemptionForSync(FakeNode primary, FakeNode replica) {
-        if (replica.link.synced) {
+        if (replica.link.synced || !restarts.containsKey(primary)) {
             return Optional.empty();
         }
         if (!cluster.keepsLineage()) {
             return Optional.of(Exemption.NO_LINEAGE);
         }
-        return primary.lineage.last().equals(replica.lineage.last())
+        return restarts.get(primary).lineageOnDisk.last().equals(replica.lineage.last())
                 ? Optional.of(Exemption.SAME_LINEAGE_NOTE)
                 : Optional.empty();
     }
 
     void checkServing(Rollback rollback) {
         FakeNode node = rollback.node();
-        if (!restartedWithLess.contains(node)) {
+        if (!restarts.containsKey(node)) {
             return;
         }
         rollback.dropped().stream()
@@ -102,7 +98,7 @@ final class AvoidableLossCheck {
         if (!cluster.keepsLineage()) {
             return Optional.of(Exemption.NO_LINEAGE);
         }
-        return restartedDuringFault.contains(node)
+        return restarts.get(node).duringOtherFault
                 ? Optional.of(Exemption.RESTART_DURING_OTHER_FAULT)
                 : Optional.empty();
     }

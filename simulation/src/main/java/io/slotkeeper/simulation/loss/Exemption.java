@@ -8,6 +8,8 @@ public enum Exemption {
     SAME_LINEAGE_NOTE(
             "primary and replica both restarted, from files that were written between the same two lineage notes"),
     NO_LINEAGE("a primary of Redis 6.2, which stores no lineage, restarted and its data was kept"),
+    PRIMARY_FOLLOWS_NO_NODE(
+            "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
     AGENT_DOWN_DURING_FAULT(
             "a fault was skipped or shortened, because a primary's agent would have been down during another fault");
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Reads the committed history as an operator would, and collects the entries that report a loss (docs/safety.md, "How losses are reported"). */
 final class LossReports {
-    private static final Set<String> LOSS_CODES = Set.of("PRIMARY_RESTARTED", "PRIMARY_KEPT", "WRITES_DISCARDED");
+    private static final Set<String> LOSS_CODES = Set.of("PRIMARY_RESTARTED", "PRIMARY_KEPT");
 
     private final List<LossReport> reports = new ArrayList<>();
     private final Map<Election, Long> estimateNanos = new HashMap<>();

@@ -22,6 +22,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeRaft;
+import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
@@ -160,6 +161,23 @@ final class Aftermath {
         }
     }
 
+    /** The operator runs the command that the status names for a shard whose demoted primary cannot take over again. */
+    private void failOverShardsWithoutPrimary() {
+        for (Shard shard : cluster.map().shards()) {
+            boolean stray = node(shard).role == NodeRole.REPLICA
+                    && node(shard).listedPrimary().isEmpty();
+            if (stray && raft.isLed() && status().text().contains("`slotkeeper failover " + shard.id() + "`")) {
+                cluster.exempt(Exemption.PRIMARY_FOLLOWS_NO_NODE);
+                cluster.request(
+                        new PromotionRequest(ElectionKind.FAILOVER, shard.id(), Optional.empty(), DECISION_MILLIS));
+            }
+        }
+    }
+
+    private ClusterOverview status() {
+        return cluster.leader().loop().overview(cluster.leader().now());
+    }
+
     /** Problems pause them, and people. */
     private void resumeOperations() {
         cluster.consensus()
@@ -228,6 +246,7 @@ final class Aftermath {
                     restartAgents();
                     startLostShards();
                     takeDrainsBack();
+                    failOverShardsWithoutPrimary();
                     return cluster.map().shards().stream().allMatch(this::isWritable);
                 },
                 LOOK_MILLIS,
@@ -279,17 +298,15 @@ final class Aftermath {
                     cluster.redis().nodes().forEach(this::startIfDown);
                     resumeOperations();
                     takeDrainsBack();
-                    return raft.isLed()
-                            && isInOrder(cluster.leader()
-                                    .loop()
-                                    .overview(cluster.leader().now()));
+                    failOverShardsWithoutPrimary();
+                    return raft.isLed() && isInOrder(status());
                 },
                 STATUS_MILLIS,
                 READY_MILLIS);
         require(
                 ready,
                 () -> "the cluster is not in order " + READY_MILLIS + " ms after all faults: "
-                        + cluster.leader().loop().overview(cluster.leader().now())
+                        + status()
                         + cluster.consensus().state().operations());
     }
 

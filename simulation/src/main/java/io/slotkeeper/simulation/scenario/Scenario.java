@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +42,8 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
      * @param data whether data sets get old, too
      */
     static Scenario of(long seed, boolean data) {
-        Random random = new Random(seed);
+        // The first draw of Random is the same for thousands of consecutive seeds.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
         Setup setup = Setup.draw(random);
         List<FaultKind> all = FaultKind.accidents();
         List<FaultKind> kinds =

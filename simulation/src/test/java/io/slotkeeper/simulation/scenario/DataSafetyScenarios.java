@@ -52,6 +52,8 @@ final class DataSafetyScenarios {
                 .equals(ofBackup));
 
         cluster.crashTogether(List.of(primary, replica));
+        // Otherwise the leader remembers that the agents used to report the history, and waits for it.
+        cluster.restartCoordinators();
         primary.node().disk.restore(primary.node());
         cluster.start(primary, false);
         cluster.start(replica, false);
@@ -158,6 +160,7 @@ final class DataSafetyScenarios {
                 cluster,
                 "the shard accepts writes",
                 () -> cluster.allActive() && cluster.acceptsWrites(cluster.primaryOf(SHARD)));
+        settle(cluster);
         cluster.dataInvariants().checkEnd();
     }
 }
