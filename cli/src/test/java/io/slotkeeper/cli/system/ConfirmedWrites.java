@@ -28,7 +28,7 @@ final class ConfirmedWrites {
     /** Beyond so many keys the oldest is deleted. */
     private static final int KEPT = 600;
 
-    private final Random random = new Random();
+    private final Random random = StormSeed.random("writes");
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final List<String> present = new ArrayList<>();
     /** Confirmed elements of each present list. A push that comes late makes none shorter, and brings none back. */

@@ -80,7 +80,7 @@ class ImportStormIT {
     }
 
     private static void writeUntilRefused(HostAndPort source) {
-        Random random = new Random();
+        Random random = StormSeed.random("writes to the source");
         try (Jedis redis = new Jedis(source.getHost(), source.getPort(), 10_000)) {
             redis.configSet("min-replicas-to-write", "0");
             for (int i = 0; i < LARGE_LISTS; i++) {

@@ -34,7 +34,7 @@ final class MirroredClient implements AutoCloseable {
     private final String name;
     private final List<HostAndPort> nodes;
     private final Jedis mirror;
-    private final Random random = new Random();
+    private final Random random;
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final Map<Integer, HostAndPort> owners = new HashMap<>();
     /** By slot: how often its keys were given up. */
@@ -45,6 +45,7 @@ final class MirroredClient implements AutoCloseable {
     /** @param name tells its keys from those of other clients */
     MirroredClient(String name, List<HostAndPort> nodes, HostAndPort single) {
         this.name = name;
+        this.random = StormSeed.random(name);
         this.nodes = List.copyOf(nodes);
         this.mirror = new Jedis(single, PATIENT);
     }

@@ -60,7 +60,7 @@ class MirroredMoveIT {
         HOST_KILLED
     }
 
-    private final Random random = new Random();
+    private final Random random = StormSeed.random("faults");
     /** Moves that were asked for, and those that are done. */
     private final AtomicInteger rounds = new AtomicInteger();
 

@@ -37,7 +37,7 @@ final class Storm implements AutoCloseable {
         }
     }
 
-    private final Random random = new Random();
+    private final Random random = StormSeed.random("faults");
     private final List<StormFault> faults = Stream.of(StormFault.values())
             .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
             .toList();

@@ -1,0 +1,58 @@
+# shellcheck shell=bash
+# Functions that install what the tests need on Debian or Ubuntu. .ci/run and .ci/release source this file.
+
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/slotkeeper-ci
+
+# One line per reason; add a package where its first user appears.
+packages=(
+  redis-server redis-tools # the servers under test, and redis-cli / redis-benchmark
+  iproute2 procps util-linux # ip and ss, ps, unshare and nsenter: faults and their diagnosis
+  nftables faketime # links that lose packets, wall clocks that are set
+  curl jq ca-certificates # REST from scripts
+  prometheus # promtool checks the alerts
+  chromium chromium-driver # the dashboard in a browser
+  git shellcheck # the previous release is built from git; .ci/lint
+)
+
+# A package's service must not start by itself: it would take port 6379. An existing policy is put back.
+policy=/usr/sbin/policy-rc.d
+saved_policy=
+restore_policy() {
+  rm -f "$policy"
+  if [ -n "$saved_policy" ]; then mv "$saved_policy" "$policy"; fi
+}
+
+install_packages() {
+  local missing=() package
+  for package in "${packages[@]}"; do
+    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
+  done
+  command -v javac >/dev/null || [ -x "${JAVA_HOME:-}/bin/javac" ] || missing+=(default-jdk-headless)
+  command -v npm >/dev/null || missing+=(npm) # .ci/lint runs ESLint
+  if [ "${#missing[@]}" -eq 0 ]; then return; fi
+  if [ -e "$policy" ]; then
+    saved_policy=$(mktemp)
+    cp -p "$policy" "$saved_policy"
+  fi
+  trap restore_policy EXIT
+  printf '#!/bin/sh\nexit 101\n' >"$policy"
+  chmod 755 "$policy"
+  apt-get update -q
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${missing[@]}"
+  restore_policy
+  trap - EXIT
+}
+
+# Installs newer servers than Debian's and lists them in TEST_REDIS_SERVERS. Their tests skip if micromamba is missing.
+install_further_servers() {
+  command -v micromamba >/dev/null || return 0
+  local server program
+  for server in valkey-server=9.1 redis-server=8.8; do
+    program=$cache/${server/=/-}/bin/${server%=*}
+    if [ -x "$program" ] || micromamba create -y -q -p "$cache/${server/=/-}" -c conda-forge "$server"; then
+      export TEST_REDIS_SERVERS=${TEST_REDIS_SERVERS:+$TEST_REDIS_SERVERS:}$program
+    else
+      echo "$server is not installed; its tests skip" >&2
+    fi
+  done
+}
