@@ -4,7 +4,6 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Resumed;
 import java.util.Optional;
 
 /**
@@ -212,11 +211,10 @@ public enum Coverage {
         return replica.view().orElseThrow().synced() && replica.offset() > primary.offset();
     }
 
-    /** The replica received more of the old history than the RDB holds, and not only pings. */
+    /** The replica received more than the RDB holds, and not only pings. */
     private static boolean hasWritesAfterDump(NodeSight primary, NodeSight replica) {
-        Resumed dump = primary.view().orElseThrow().resumed();
-        return dump.replicationId().equals(replica.view().orElseThrow().replicationId())
-                && replica.offset() >= dump.offset()
+        return replica.view().orElseThrow().synced()
+                && replica.offset() >= primary.view().orElseThrow().resumed().offset()
                 && replica.data().filter(DataReport::beyondNote).isPresent();
     }
 

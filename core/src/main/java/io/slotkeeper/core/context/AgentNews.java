@@ -25,6 +25,7 @@ public final class AgentNews {
 
     private final FailureDetector detector;
     private final Map<String, DataReport> data = new HashMap<>();
+    private final Map<String, Long> dataNanos = new HashMap<>();
     private final Map<String, NodeCondition> conditions = new HashMap<>();
     private final Map<String, Noted> notes = new HashMap<>();
     private long obeyed;
@@ -37,8 +38,15 @@ public final class AgentNews {
         this.detector = detector;
     }
 
-    public void told(DataReport report) {
+    public void told(DataReport report, Moment now) {
         data.put(report.agent(), report);
+        dataNanos.put(report.agent(), now.nanos());
+    }
+
+    /** Whether a data report of the node's agent has arrived at that time or later. */
+    public boolean hasDataSince(Node node, long nanos) {
+        Long arrived = dataNanos.get(node.agent());
+        return arrived != null && arrived - nanos >= 0;
     }
 
     /** Returns whether it is another one than before. */
@@ -82,6 +90,7 @@ public final class AgentNews {
 
     void forget(String agent) {
         data.remove(agent);
+        dataNanos.remove(agent);
         conditions.remove(agent);
         alike = Optional.empty();
         notes.remove(agent);

@@ -74,7 +74,7 @@ public final class ControlLoop {
             context.detector().heard(received.reply().report(), context.now());
             context.commandEnded(received.reply().commandId(), CommandOutcome.of(received.reply()));
         } else if (event instanceof ControlEvent.DataTold told) {
-            context.news().told(told.report());
+            context.news().told(told.report(), context.now());
         } else if (event instanceof ControlEvent.CommandLost lost) {
             context.commandEnded(lost.commandId(), CommandOutcome.lost(lost.delivered()));
         } else if (event instanceof ControlEvent.RecordApplied applied) {

@@ -4,7 +4,6 @@ import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
-import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
@@ -114,15 +113,14 @@ final class FailoverRun extends PromotionRun {
                 && sight.view().filter(NodeView::synced).isEmpty();
         return candidateRun.isEmpty()
                 && (emptied
-                        || hasSyncedFromRestartedFormer(sight)
+                        || hasFormerRestarted()
                         || (context.sight(former).isGone()
                                 && context.view(shard).lagBytes(sight) > Math.max(0, election.estimatedLossBytes())));
     }
 
-    /** The old primary has restarted since the loss was estimated, and the candidate now holds no more than that process. */
-    private boolean hasSyncedFromRestartedFormer(NodeSight candidateSight) {
-        ShardView view = context.view(shard);
-        return election.estimatedLossBytes() >= 0 && view.isPrimaryUnverified() && view.lagBytes(candidateSight) >= 0;
+    /** The loss was estimated before the old primary restarted, so its offset no longer shows what the candidate lacks. */
+    private boolean hasFormerRestarted() {
+        return election.estimatedLossBytes() >= 0 && context.view(shard).isPrimaryUnverified();
     }
 
     @Override
@@ -322,7 +320,7 @@ final class FailoverRun extends PromotionRun {
             return;
         }
         if (hasLessThanWhenElected()) {
-            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " holds less than when it was chosen");
+            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may hold less than when it was chosen");
             return;
         }
         if (candidateRun.isEmpty()) {

@@ -62,6 +62,18 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
     }
 
+    /**
+     * Whether this primary has restarted and the replica's data was last reported before that. Later reports may have been lost, so that one
+     * proves nothing. Agents of 0.1.0 send none.
+     */
+    boolean awaitsDataReportOf(NodeSight replica) {
+        return reported.isUnproven()
+                && sight.data().isPresent()
+                && context.sessionOf(sight.node())
+                        .filter(session -> !context.news().hasDataSince(replica.node(), session.processSinceNanos()))
+                        .isPresent();
+    }
+
     /** A replica may have more than a primary that was quicker to start. One that is down may never come, and is not waited for long. */
     boolean mayComeUp(NodeSight replica) {
         return !replica.isUp()

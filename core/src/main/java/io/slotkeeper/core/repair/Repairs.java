@@ -266,7 +266,7 @@ final class Repairs {
     private static boolean mayLoseByCopy(RepairCase c, NodeSight replica) {
         NodeView primary = c.reported();
         if (replica.isUp() && replica.view().isPresent()) {
-            return Coverage.of(c.sight(), replica) != Coverage.ALL;
+            return Coverage.of(c.sight(), replica) != Coverage.ALL || c.awaitsDataReportOf(replica);
         }
         if (primary.isUnproven() && c.mayComeUp(replica)) {
             return true;

@@ -130,9 +130,9 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     @Override
-    public void restartedWithLess(FakeNode node, boolean duringOtherFault) {
+    public void started(FakeNode node, boolean withLess, boolean duringOtherFault) {
         cluster.trace(() -> nameOf(node) + " has started with " + node.data + " and had " + node.held);
-        checker.onRestartWithLess(node, duringOtherFault);
+        checker.onStart(node, withLess, duringOtherFault);
     }
 
     @Override

@@ -117,7 +117,9 @@ final class FakeGuard {
         step(new LeaseEvent.WritesResumed());
     }
 
+    /** A real agent reaches a restarted node only over a new connection, and reads the node's state first. */
     boolean mayFeed(Guard guard) {
+        look();
         return keeper.mayFeed(guard);
     }
 

@@ -46,8 +46,12 @@ final class AvoidableLossCheck {
         restarts.remove(node);
     }
 
-    void restartedWithLess(FakeNode node, boolean duringOtherFault) {
-        restarts.put(node, new Restart(node.lineage, duringOtherFault));
+    void started(FakeNode node, boolean withLess, boolean duringOtherFault) {
+        if (withLess) {
+            restarts.put(node, new Restart(node.lineage, duringOtherFault));
+        } else {
+            restarts.computeIfPresent(node, (same, first) -> new Restart(node.lineage, first.duringOtherFault));
+        }
     }
 
     void checkSwitchover(FakeNode candidate, FakeNode former) {

@@ -83,8 +83,8 @@ public final class LossChecker {
         avoidable.chosen(node);
     }
 
-    public void onRestartWithLess(FakeNode node, boolean duringOtherFault) {
-        avoidable.restartedWithLess(node, duringOtherFault);
+    public void onStart(FakeNode node, boolean withLess, boolean duringOtherFault) {
+        avoidable.started(node, withLess, duringOtherFault);
     }
 
     /** A full sync is about to replace writes that the primary lacks. */

@@ -63,8 +63,13 @@ public final class FakeRedisCluster {
         /** A node has a new config epoch, and so a stronger claim. */
         default void raised(FakeNode node) {}
 
-        /** A node has started without some of the writes that it held; see {@link #startsDuringOtherFault}. */
-        default void restartedWithLess(FakeNode node, boolean duringOtherFault) {}
+        /**
+         * A node has started from its files.
+         *
+         * @param withLess whether it lacks writes that its previous process held
+         * @param duringOtherFault see {@link FakeRedisCluster#startsDuringOtherFault}
+         */
+        default void started(FakeNode node, boolean withLess, boolean duringOtherFault) {}
 
         /** A full copy is about to replace what a replica holds. */
         default void overwrites(FakeNode primary, FakeNode replica) {}
@@ -263,9 +268,7 @@ public final class FakeRedisCluster {
         }
         FakeNodeTables.claimWhatIsNobodys(node, node.disk.slots(node));
         replication.load(node);
-        if (empty || !Write.holds(node.data, held)) {
-            listener.restartedWithLess(node, startsDuringOtherFault);
-        }
+        listener.started(node, empty || !Write.holds(node.data, held), startsDuringOtherFault);
         gossip.afterStart();
     }
 

@@ -191,6 +191,32 @@ class LossReportScenarioTest {
     }
 
     @Test
+    void fullSyncsWaitForADataReportOfTheReplicaThatIsNewerThanTheRestart() {
+        StagedCluster cluster = checked(1);
+        FakeAgent primary = cluster.primaryOf("s1");
+        FakeAgent replica = cluster.replicasOf("s1").get(0);
+        primary.node().disk.backUp(primary.node());
+        // The last report that arrives says that the link is down, as it is after the restart.
+        replica.node().link.lockedOut = true;
+        replica.node().link.disconnect();
+        cluster.run(1500);
+        cluster.isolateFromCoordinators(replica);
+        replica.node().link.lockedOut = false;
+        assertThat(cluster.write(primary, 10)).isTrue();
+        cluster.run(1500);
+        Write newest = replica.node().data;
+        cluster.redis().startsDuringOtherFault(true);
+        cluster.restoreUnseen(primary);
+        cluster.run(1100);
+
+        cluster.healNetwork();
+        cluster.bus().report(replica);
+        cluster.run(5000);
+
+        assertThat(Write.holds(replica.node().data, newest)).isTrue();
+    }
+
+    @Test
     void operatorIsAskedWhenTheDemotedPrimaryFollowsNoNode() {
         StagedCluster cluster = checked(1);
         FakeAgent primary = cluster.primaryOf("s1");
