@@ -50,10 +50,10 @@ public final class SlotkeeperJvm {
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
     /**
-     * Assigning Hazelcast's 271 partitions takes a third of the start of a coordinator in a group. All members need the same number, so tests with
-     * an earlier release override it.
+     * Assigning Hazelcast's 271 partitions takes a third of the start of a coordinator in a group. All members need the same setting, so tests with
+     * an earlier release leave it out.
      */
-    private static final String FEW_PARTITIONS = "-Dhazelcast.partition.count=7";
+    public static final String FEW_PARTITIONS = "-Dhazelcast.partition.count=7";
 
     /** The quick tier starts too few JVMs to gain from an archive. */
     private static final boolean SKIP_ARCHIVE = Boolean.getBoolean("slotkeeper.tests.skip-cds");

@@ -94,9 +94,8 @@ class ForeignChangeIT {
                 ByHand tool = new ByHand(cluster, "s1", "s2")) {
             assertThat(cluster.cli("pause").code()).isZero();
             tool.begin(7, 5);
-            Await.asserted(
-                    WITHIN, () -> assertThat(cluster.rest().get("/v1/status").toString())
-                            .contains("OPEN_SLOT"));
+            // The status shows the state of a heartbeat at once, but the leader remembers it only at its next tick.
+            cluster.awaitHistory(0, "s1", "DECISION_NOTED", "OPEN_SLOT");
             source.command("CLUSTER", "SETSLOT", "7", "STABLE");
             target.command("CLUSTER", "SETSLOT", "7", "STABLE");
             assertThat(cluster.cli("resume").code()).isZero();

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  * A build of Slotkeeper whose processes a test starts.
  *
  * @param launcher of an earlier release; empty for the classes under test
- * @param jvmOptions options that all its processes get
+ * @param fewPartitions whether its processes start faster with {@link SlotkeeperJvm#FEW_PARTITIONS}
  */
-record Release(Optional<Path> launcher, List<String> jvmOptions) {
-    static final Release THIS = new Release(Optional.empty(), List.of());
+record Release(Optional<Path> launcher, boolean fewPartitions) {
+    static final Release THIS = new Release(Optional.empty(), true);
 
     /** The classes under test with as many Hazelcast partitions as a release has, so that they can join one. */
-    static final Release THIS_AS_SHIPPED = new Release(Optional.empty(), List.of("-Dhazelcast.partition.count=271"));
+    static final Release THIS_AS_SHIPPED = new Release(Optional.empty(), false);
 
     private static final String PROPERTY = "slotkeeper.released";
 
@@ -33,13 +33,17 @@ record Release(Optional<Path> launcher, List<String> jvmOptions) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(folder + " holds no build: there is no slotkeeper in it"));
-        return new Release(Optional.of(launcher), List.of());
+        return new Release(Optional.of(launcher), false);
     }
 
     /** What stands before the words of a command; {@code options} are further ones of the JVM. */
     List<String> command(List<String> options) {
-        List<String> all = Stream.concat(jvmOptions.stream(), options.stream()).toList();
-        return launcher.map(file -> launched(file, all)).orElseGet(() -> SlotkeeperJvm.command(all));
+        List<String> command =
+                launcher.map(file -> launched(file, options)).orElseGet(() -> SlotkeeperJvm.command(options));
+        if (!fewPartitions) {
+            command.remove(SlotkeeperJvm.FEW_PARTITIONS);
+        }
+        return command;
     }
 
     private static List<String> launched(Path file, List<String> options) {
