@@ -108,6 +108,7 @@ rules:
   verbs:
   - "list"
   - "patch"
+  - "delete"
 - apiGroups:
   - ""
   resources:

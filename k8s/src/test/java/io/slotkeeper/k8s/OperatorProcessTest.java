@@ -51,6 +51,7 @@ class OperatorProcessTest {
             "get pods",
             "delete pods",
             "patch persistentvolumeclaims",
+            "delete persistentvolumeclaims",
             "update leases");
 
     @Test

@@ -31,8 +31,9 @@ public final class OperatorRights {
                 rule("batch", List.of("jobs"), "list", "watch"),
                 // Pods are made by their StatefulSets; the operator tells them their zone and replaces them.
                 rule("", List.of("pods"), "get", "list", "watch", "patch", "delete"),
-                // Volumes are made by their StatefulSets; the operator makes them larger.
-                rule("", List.of("persistentvolumeclaims"), "list", "patch"),
+                // Volumes are made by their StatefulSets; the operator makes them larger, and deletes those of removed
+                // replicas.
+                rule("", List.of("persistentvolumeclaims"), "list", "patch", "delete"),
                 // Read one by one, those that a RedisCluster names and that with its tokens, which is made when
                 // missing.
                 rule("", List.of("secrets"), "get", "create"),

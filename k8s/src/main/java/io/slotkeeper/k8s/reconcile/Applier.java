@@ -157,6 +157,35 @@ public final class Applier {
                 });
     }
 
+    /** Changes only the retention policy, so it is safe while the cluster is paused. */
+    void retainClaimsWhenScaled(StatefulSet set) {
+        LOG.info(
+                "StatefulSet {}/{} now keeps its volumes when it is scaled down.",
+                set.getMetadata().getNamespace(),
+                set.getMetadata().getName());
+        String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
+        unlessItChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
+    /** Deletes a volume claim if it exists. Kubernetes keeps it until its pod has stopped. */
+    void deleteClaim(String namespace, String name) {
+        LOG.info("Deleting the volume claim {}/{} of a removed replica.", namespace, name);
+        try {
+            client.persistentVolumeClaims()
+                    .inNamespace(namespace)
+                    .withName(name)
+                    .delete();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN) {
+                throw e;
+            }
+            LOG.warn(
+                    "The operator may not delete the volume claim {}/{}. Delete it by hand, and apply the operator's ClusterRole again.",
+                    namespace,
+                    name);
+        }
+    }
+
     /** Deletes something that the spec no longer asks for; nothing happens when it is gone. */
     void delete(HasMetadata resource) {
         LOG.info(

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * One look at one cluster:
  *
  * <pre>
- * 1 refuse a spec that cannot work; do nothing when it is paused
+ * 1 protect the volumes (RedisVolumes); refuse a spec that cannot work; do nothing else when it is paused
  * 2 read the password's Secret, ask the coordinators, label the pods that have joined
  * 3 have changed settings declared that servers take while they run
  * 4 apply what is missing or differs, delete what is too much
@@ -65,6 +65,7 @@ final class Reconciliation {
     private final Applier applier;
     private final Logins logins;
     private final FormerCluster former;
+    private final RedisVolumes volumes;
     private final StatusReport report;
 
     Reconciliation(RedisCluster cluster, LiveResources live, Applier applier, Logins logins, Instant now) {
@@ -75,6 +76,7 @@ final class Reconciliation {
         this.applier = applier;
         this.logins = logins;
         this.former = new FormerCluster(cluster, live, applier);
+        this.volumes = new RedisVolumes(applier);
         this.report = new StatusReport(cluster, now);
     }
 
@@ -82,6 +84,7 @@ final class Reconciliation {
     boolean run(Images images, CoordinatorsFactory factory) {
         Optional<CoordinatorsView> view = Optional.empty();
         try {
+            volumes.retainWhenScaled(live.all(StatefulSet.class).toList());
             Optional<String> problem = SpecChecks.problem(cluster);
             if (problem.isPresent()) {
                 report.refused("InvalidSpec", problem.get());
@@ -190,6 +193,7 @@ final class Reconciliation {
                 .filter(set -> set.getMetadata().getName().equals(names.coordinators()))
                 .findFirst();
         usual.forEach(resource -> applier.apply(resource, live));
+        volumes.deleteOfRemovedPods(sets, usual);
         coordinatorSet.ifPresent(set -> restart(restarts, set));
         surplus(wanted).forEach(applier::delete);
         PodUpkeep upkeep = new PodUpkeep(applier, redisPods());

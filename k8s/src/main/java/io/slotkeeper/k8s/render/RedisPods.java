@@ -82,7 +82,8 @@ final class RedisPods {
                 .endUpdateStrategy()
                 .withNewPersistentVolumeClaimRetentionPolicy()
                 .withWhenDeleted(spec.whenDeleted().name())
-                .withWhenScaled("Delete")
+                // Users scale to 0 to stop a cluster. The operator deletes the claims of nodes that it removes.
+                .withWhenScaled("Retain")
                 .endPersistentVolumeClaimRetentionPolicy()
                 .withNewSelector()
                 .withMatchLabels(names.selector(shard))

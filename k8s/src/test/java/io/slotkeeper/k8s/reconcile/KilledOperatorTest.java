@@ -7,12 +7,14 @@ import io.slotkeeper.k8s.FakeCoordinators;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A cluster is made, rolled, given another setting, scaled out and in. In its n-th life the operator is killed before the n-th write for each of these
  * wishes, and the next operator goes on from what is there: all lives end the same.
  */
+@Tag("full")
 class KilledOperatorTest {
     @Test
     void whoeverComesNextFinishesTheWork() {

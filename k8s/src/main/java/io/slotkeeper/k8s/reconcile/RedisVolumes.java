@@ -1,0 +1,58 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import java.util.List;
+
+/**
+ * Decides when the volume claim of a Redis pod is deleted. Kubernetes never deletes one because a StatefulSet is scaled down: users do that to
+ * stop a cluster. Only a pod that the operator itself removes loses its claim.
+ */
+final class RedisVolumes {
+    private final Applier applier;
+
+    RedisVolumes(Applier applier) {
+        this.applier = applier;
+    }
+
+    /** Corrects the StatefulSets of releases up to 0.2.0, which have {@code whenScaled: Delete}. No pod restarts for this. */
+    void retainWhenScaled(List<StatefulSet> sets) {
+        sets.stream().filter(RedisVolumes::deletesWhenScaled).forEach(applier::retainClaimsWhenScaled);
+    }
+
+    private static boolean deletesWhenScaled(StatefulSet set) {
+        StatefulSetPersistentVolumeClaimRetentionPolicy policy =
+                set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        return policy != null && "Delete".equals(policy.getWhenScaled());
+    }
+
+    /**
+     * Deletes the claims of the pods that the operator has just taken out of their StatefulSets. If the operator stops before that, they stay.
+     *
+     * @param before the Redis StatefulSets as they were
+     * @param applied what the operator has applied since
+     */
+    void deleteOfRemovedPods(List<StatefulSet> before, List<HasMetadata> applied) {
+        for (StatefulSet set : before) {
+            applied.stream()
+                    .filter(StatefulSet.class::isInstance)
+                    .map(StatefulSet.class::cast)
+                    .filter(after -> after.getMetadata()
+                            .getName()
+                            .equals(set.getMetadata().getName()))
+                    .forEach(after -> deleteFrom(after.getSpec().getReplicas(), set));
+        }
+    }
+
+    private void deleteFrom(int firstOrdinal, StatefulSet set) {
+        for (int ordinal = firstOrdinal; ordinal < set.getSpec().getReplicas(); ordinal++) {
+            for (PersistentVolumeClaim template : set.getSpec().getVolumeClaimTemplates()) {
+                String claim = template.getMetadata().getName() + "-"
+                        + set.getMetadata().getName() + "-" + ordinal;
+                applier.deleteClaim(set.getMetadata().getNamespace(), claim);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.slotkeeper.k8s.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.slotkeeper.k8s.FakeCoordinators;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A volume claim is deleted only when the operator removes its pod. */
+class RedisVolumesTest extends LooksAtACluster {
+    private static final String SPEC = "{shards: 1, storage: {size: 1Gi}%s}";
+    private static final String FIRST = "data-demo-shard-0-0";
+    private static final String SECOND = "data-demo-shard-0-1";
+
+    @BeforeEach
+    void oneShardWithOneReplica() {
+        coordinators = new FakeCoordinators("demo", 1, 2);
+        coordinators.registered(() ->
+                redisPods().stream().map(pod -> pod.getMetadata().getName()).toList());
+        user(SPEC.formatted(""));
+        settle();
+        List.of(FIRST, SECOND).forEach(this::createClaim);
+    }
+
+    @Test
+    void clusterThatIsStoppedByScalingToZeroKeepsItsClaims() {
+        assertThat(whenScaled()).isEqualTo("Retain");
+        user(SPEC.formatted(", paused: true"));
+        patchSet("{'replicas':0}");
+        look();
+
+        user(SPEC.formatted(""));
+        look();
+
+        assertThat(set().getSpec().getReplicas()).isEqualTo(2);
+        assertThat(claims()).containsExactlyInAnyOrder(FIRST, SECOND);
+    }
+
+    @Test
+    void policyOfAnEarlierReleaseIsCorrectedWhileTheClusterIsPaused() {
+        user(SPEC.formatted(", paused: true"));
+        patchSet("{'persistentVolumeClaimRetentionPolicy':{'whenScaled':'Delete'}}");
+        assertThat(whenScaled()).isEqualTo("Delete");
+
+        look();
+
+        assertThat(whenScaled()).isEqualTo("Retain");
+    }
+
+    @Test
+    void claimOfARemovedReplicaIsDeletedAfterItHasLeftItsShard() {
+        user(SPEC.formatted(", replicasPerShard: 0"));
+        look();
+        assertThat(coordinators.begun()).containsExactly("remove-replica [demo-shard-0-1]");
+        assertThat(claims()).containsExactlyInAnyOrder(FIRST, SECOND);
+
+        coordinators.last("done", "DONE", "", Optional.of(now));
+        look();
+        look();
+
+        assertThat(claims()).containsExactly(FIRST);
+    }
+
+    private StatefulSet set() {
+        return shardSets().get(0);
+    }
+
+    private String whenScaled() {
+        return set().getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenScaled();
+    }
+
+    private void patchSet(String spec) {
+        api.client()
+                .resource(set())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), ("{'spec':" + spec + "}").replace('\'', '"'));
+    }
+
+    private void createClaim(String name) {
+        api.client()
+                .resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace("ns")
+                        .endMetadata()
+                        .build())
+                .create();
+    }
+
+    private List<String> claims() {
+        return api.client().persistentVolumeClaims().inNamespace("ns").list().getItems().stream()
+                .map(claim -> claim.getMetadata().getName())
+                .toList();
+    }
+}
