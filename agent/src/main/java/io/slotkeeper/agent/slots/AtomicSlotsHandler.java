@@ -25,8 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Has the node move whole slots by itself, and ends that: {@code CLUSTER MIGRATESLOTS} and {@code CLUSTER GETSLOTMIGRATIONS} of Valkey 9.
@@ -47,7 +45,6 @@ public final class AtomicSlotsHandler {
     private static final Request MOVES = NodeRequests.of("CLUSTER", "GETSLOTMIGRATIONS");
     private static final long POLL_MILLIS = 5;
     private static final long LONGEST_SETTLE_NANOS = 1_000_000_000L;
-    private static final Pattern LINK = Pattern.compile("^id=(\\d+) .* cmd=cluster\\|syncslots ", Pattern.MULTILINE);
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -259,11 +256,9 @@ public final class AtomicSlotsHandler {
     /** All of them: it cannot be seen which connection belongs to which slots. Other moves are begun again. */
     private Future<Void> closeLinks() {
         return new ServingNode(node).run(NodeRequests.of("CLIENT", "LIST")).compose(clients -> {
-            List<Request> kills = new ArrayList<>();
-            Matcher link = LINK.matcher(clients.text());
-            while (link.find()) {
-                kills.add(NodeRequests.of("CLIENT", "KILL", "ID", link.group(1)));
-            }
+            List<Request> kills = MigrationLinks.clientIds(clients.text()).stream()
+                    .map(id -> NodeRequests.of("CLIENT", "KILL", "ID", id))
+                    .toList();
             return kills.isEmpty() ? Future.succeededFuture() : node.run(kills).mapEmpty();
         });
     }
