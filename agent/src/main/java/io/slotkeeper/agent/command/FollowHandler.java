@@ -103,7 +103,7 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
         return nodes.myself().primary().isPresent()
                 ? List.of()
                 : SlotCommands.others(nodes, nodes.myself().id()).stream()
-                        .filter(other -> other.connected() && !other.id().equals(primary))
+                        .filter(other -> !other.unreachable() && !other.id().equals(primary))
                         .map(SlotCommands::meet)
                         .toList();
     }

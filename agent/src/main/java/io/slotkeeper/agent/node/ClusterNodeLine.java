@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
  * @param primary the primary it follows
  * @param configEpoch its config epoch
  * @param connected whether the node that was asked has a connection to it
+ * @param pingPending whether that node waits for its answer to a ping
  * @param slots the slots it owns; open migrations do not count
  * @param openSlots its open migrations; a node tells only its own
  */
@@ -40,6 +41,7 @@ public record ClusterNodeLine(
         Optional<NodeId> primary,
         long configEpoch,
         boolean connected,
+        boolean pingPending,
         SlotSet slots,
         List<OpenSlotGroup> openSlots) {
     private static final int FIXED_WORDS = 8;
@@ -67,6 +69,7 @@ public record ClusterNodeLine(
                 words[3].equals("-") ? Optional.empty() : Optional.of(new NodeId(words[3])),
                 Long.parseLong(words[6]),
                 words[7].equals("connected"),
+                !words[4].equals("0"),
                 slots(words),
                 openSlots(words));
     }
@@ -74,6 +77,14 @@ public record ClusterNodeLine(
     /** Whether this line is about the node that was asked. */
     public boolean myself() {
         return flags.contains("myself");
+    }
+
+    /**
+     * Whether the node that was asked cannot reach this one. A connection attempt to an address that drops packets is listed as {@code connected},
+     * so only the failure flags show that case. {@code fail} stays set for a while after a node is back, but pings are answered then.
+     */
+    public boolean unreachable() {
+        return !connected || (pingPending && (flags.contains("fail?") || flags.contains("fail")));
     }
 
     /** Whether the nodes have shaken hands and know each other's address. */

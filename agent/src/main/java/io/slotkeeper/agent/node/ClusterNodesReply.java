@@ -82,7 +82,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
         return new LooseEnds(
                 myself().openSlots(),
                 lines.stream()
-                        .filter(line -> !line.myself() && !line.inHandshake() && !line.connected())
+                        .filter(line -> !line.myself() && !line.inHandshake() && line.unreachable())
                         .map(ClusterNodeLine::id)
                         .toList());
     }

@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,12 +52,26 @@ class ClusterNodesReplyTest {
                         SlotSet.parse("6")));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            healthy                       | master       | 0             | connected    | false
+            ping in flight                | master       | 1795311045575 | connected    | false
+            address refuses connections   | master       | 1795311045575 | disconnected | true
+            address drops packets         | master,fail? | 1795311045575 | connected    | true
+            the same, and others agree    | master,fail  | 1795311045575 | connected    | true
+            back, and still flagged       | master,fail  | 0             | connected    | false
+            """)
+    void unreachablePeersAreLost(String description, String flags, String pingSent, String link, boolean lost) {
+        String reply = REPLICA_62.replace(
+                "master,fail? - 1795311045575 1795311048587 1 connected",
+                flags + " - " + pingSent + " 1795311048587 1 " + link);
+
+        assertThat(ClusterNodesReply.parse(reply).looseEnds().lostPeers())
+                .isEqualTo(lost ? List.of(new NodeId("193b3f140399b86e981003af75a21b70158940a1")) : List.of());
+    }
+
     @Test
-    void peersWithoutConnectionAreLost() {
-        String lost = REPLICA_62.replace("1 connected 0-100", "1 disconnected 0-100");
-        assertThat(ClusterNodesReply.parse(REPLICA_62).looseEnds()).isEqualTo(LooseEnds.NONE);
-        assertThat(ClusterNodesReply.parse(lost).looseEnds().lostPeers())
-                .containsExactly(new NodeId("193b3f140399b86e981003af75a21b70158940a1"));
+    void peerInHandshakeIsNotLost() {
         assertThat(ClusterNodesReply.parse(HANDSHAKE_62).looseEnds()).isEqualTo(LooseEnds.NONE);
     }
 
