@@ -73,6 +73,16 @@ class DeclaredKeeperIT {
     }
 
     @Test
+    void reorderedRulesAreAManualChange() {
+        Declared user = Declared.NONE.with(Declared.USER + "app", Optional.of("on nopass ~* +@all -@dangerous +keys"));
+        assertThat(call(() -> keeper.apply(user, false))).isEmpty();
+
+        command("ACL", "SETUSER", "app", "+@all", "+keys", "-@dangerous");
+
+        assertThat(changedByHand()).containsOnlyKeys(Declared.USER + "app");
+    }
+
+    @Test
     void aRestartThatNobodyHasNoticedYetIsNoChangeByHand() {
         assertThat(call(() -> keeper.apply(USER, false))).isEmpty();
 

@@ -1,18 +1,17 @@
 package io.slotkeeper.agent.declare;
 
+import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.Declared;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** What a node says that it has, of what is declared for all nodes. Immutable. */
 final class Said {
@@ -112,10 +111,8 @@ final class Said {
         return rules.getOrDefault(name, "");
     }
 
-    /** The same in an order that does not depend on when the rules of a user were added. */
+    /** The same in a form that changes only when the meaning does. */
     String comparable(String name) {
-        return name.startsWith(Declared.USER)
-                ? Arrays.stream(rules(name).split(" ", -1)).sorted().collect(Collectors.joining(" "))
-                : rules(name);
+        return name.startsWith(Declared.USER) ? AclRules.ordered(rules(name)) : rules(name);
     }
 }

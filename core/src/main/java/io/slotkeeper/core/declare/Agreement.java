@@ -2,7 +2,6 @@ package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.protocol.Belongings;
 import io.slotkeeper.core.protocol.Declared;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -43,11 +42,8 @@ public record Agreement(SortedMap<String, String> alike, SortedSet<String> other
         return new Agreement(alike, others);
     }
 
-    /** Passwords of a user stand in the order in which they were added. */
     private static String comparable(String name, String value) {
-        return name.startsWith(Declared.USER)
-                ? Arrays.stream(value.split(" ", -1)).sorted().collect(Collectors.joining(" "))
-                : value;
+        return name.startsWith(Declared.USER) ? AclRules.ordered(value) : value;
     }
 
     /** What will be declared and what will not, in sentences that begin with a blank; empty when there is nothing to tell. */
