@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.health;
 
+import java.util.stream.LongStream;
+import java.time.Duration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,6 +14,11 @@ import java.util.function.BooleanSupplier;
 
 /** The agent's meters. Safe for any thread. */
 public final class AgentMetrics {
+    /** Few fixed buckets: every node has an agent, and each kind of command has its own series. */
+    private static final Duration[] BUCKETS = LongStream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000)
+            .mapToObj(Duration::ofMillis)
+            .toArray(Duration[]::new);
+
     private final MeterRegistry registry;
     private final Counter heartbeats;
     private final Counter connections;
@@ -32,6 +39,7 @@ public final class AgentMetrics {
                 .register(registry);
         probes = Timer.builder("slotkeeper.agent.probe")
                 .description("Time the node takes to answer a probe")
+                .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         Gauge.builder("slotkeeper.agent.node.up", () -> nodeUp.getAsBoolean() ? 1 : 0)
                 .description("1 while the node answers and can be used")
@@ -57,6 +65,7 @@ public final class AgentMetrics {
     public void command(OrderType order, CommandReply.Result result, long micros) {
         Timer.builder("slotkeeper.agent.commands")
                 .description("Orders of the leader by kind and result")
+                .serviceLevelObjectives(BUCKETS)
                 .tag("order", order.name().toLowerCase(Locale.ROOT))
                 .tag("result", result.name().toLowerCase(Locale.ROOT))
                 .register(registry)

@@ -1,5 +1,7 @@
 package io.slotkeeper.coordinator.notify;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
 import java.io.IOException;
@@ -53,14 +55,16 @@ final class Webhook implements Delivery {
     @Override
     public void deliver(String json) throws IOException, InterruptedException {
         URI address = address(file);
-        HttpRequest request = HttpRequest.newBuilder(address)
+        HttpRequest.Builder request = HttpRequest.newBuilder(withoutLogin(address))
                 .timeout(PATIENCE)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(json));
+        if (address.getRawUserInfo() != null) {
+            request.header("Authorization", basicAuthorization(address.getUserInfo()));
+        }
         try {
             // The time limit ends with the headers, so nobody waits for the body.
-            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             int status = response.statusCode();
             if (status >= FIRST_REFUSAL) {
@@ -72,5 +76,17 @@ final class Webhook implements Delivery {
                             + Objects.toString(e.getMessage(), e.getClass().getSimpleName()),
                     e);
         }
+    }
+
+    /** The HTTP client ignores the login in a URL, but may quote the URL in an exception. */
+    private static URI withoutLogin(URI address) {
+        return address.getRawUserInfo() == null
+                ? address
+                : URI.create(address.toString().replaceFirst("//[^@]*@", "//"));
+    }
+
+    private static String basicAuthorization(String login) {
+        String userAndPassword = login.contains(":") ? login : login + ":";
+        return "Basic " + Base64.getEncoder().encodeToString(userAndPassword.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.notify;
 
+import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -109,6 +110,23 @@ class NotificationsTest {
         assertThat(told.has("cluster")).isTrue();
         assertThat(posted.poll(1, TimeUnit.SECONDS)).isNull();
         assertThat(outcomes("delivered")).isEqualTo(1);
+    }
+
+    @Test
+    void theLoginInTheUrlIsSentAsBasicAuthorizationAndNeverQuoted() throws Exception {
+        answer = exchange -> {
+            posted.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+        };
+        Path file = Files.writeString(
+                directory.resolve("url"),
+                "http://ops:s3cret%40+:x@127.0.0.1:" + server.getAddress().getPort() + "/in?to=a@b");
+
+        assertThatThrownBy(() -> new Webhook(file).deliver("{}"))
+                .hasMessage("webhook at 127.0.0.1: it answered with status 401");
+        String login = Base64.getEncoder().encodeToString("ops:s3cret@+:x".getBytes(StandardCharsets.UTF_8));
+        assertThat(posted).containsExactly("/in?to=a@b Basic " + login);
     }
 
     @Test

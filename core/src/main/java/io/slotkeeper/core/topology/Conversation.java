@@ -208,10 +208,24 @@ public final class Conversation {
             }
             case "getname" -> name.isEmpty() ? Reply.NOTHING : Reply.text(name);
             case "setinfo" -> Reply.OK;
+            // Clients send these on every new connection. This port has no keys, so they have no effect here.
+            case "tracking", "no-evict", "no-touch" -> requireChoice(words, "on", "off");
+            case "caching" -> requireChoice(words, "yes", "no");
+            case "capa" -> words.size() > 2 ? Reply.OK : wrongNumber("client|capa");
             case "id" -> Reply.number(number);
             case "info", "list" -> Reply.text("id=" + number + " name=" + name + " db=0 resp=" + protocol + "\n");
             default -> Reply.problem("ERR unknown subcommand '" + what + "'. Try CLIENT ID, SETNAME or SETINFO.");
         };
+    }
+
+    private static Reply requireChoice(List<String> words, String one, String other) {
+        if (words.size() < 3) {
+            return wrongNumber("client|" + words.get(1).toLowerCase(Locale.ROOT));
+        }
+        String choice = words.get(2);
+        return choice.equalsIgnoreCase(one) || choice.equalsIgnoreCase(other)
+                ? Reply.OK
+                : Reply.problem("ERR syntax error");
     }
 
     private Reply command(List<String> words) {
