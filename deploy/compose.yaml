@@ -15,11 +15,14 @@ x-host: &host
   entrypoint: [sleep, infinity]
   restart: always
 
+# The last line of the command is the boot guard: a node rejects writes and full syncs until Slotkeeper has verified its data.
+# With a Redis 8 image, add --vset-force-single-threaded-execution yes.
 x-redis: &redis
   image: redis:7.4
   command: >-
     redis-server --protected-mode no --appendonly yes --cluster-enabled yes --cluster-replica-no-failover yes
-    --cluster-allow-replica-migration no --cluster-require-full-coverage no --repl-diskless-sync yes --repl-diskless-sync-delay 999999999
+    --cluster-allow-replica-migration no --cluster-require-full-coverage no
+    --min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999
   restart: always
 
 x-seeds: &seeds 172.31.71.1:5701,172.31.71.2:5701,172.31.71.3:5701

@@ -32,6 +32,9 @@ public final class RestCoordinators implements CoordinatorApi {
     private static final int PAUSE_MILLIS = 2000;
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
+    /** Findings block a rolling update, but the update is what resolves this one. */
+    private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
+
     private final CoordinatorClient client;
 
     private final Map<String, CoordinatorClient> byId = new LinkedHashMap<>();
@@ -186,9 +189,12 @@ public final class RestCoordinators implements CoordinatorApi {
 
     private static Shard shard(JsonNode json) {
         List<String> findings = new ArrayList<>();
-        json.path("findings")
-                .forEach(finding -> findings.add(finding.path("code").asText() + ": "
-                        + finding.path("text").asText()));
+        for (JsonNode finding : json.path("findings")) {
+            String code = finding.path("code").asText();
+            if (!code.equals(BOOT_GUARD_MISSING)) {
+                findings.add(code + ": " + finding.path("text").asText());
+            }
+        }
         return new Shard(
                 json.path("id").asText(),
                 json.path("state").asText(),

@@ -159,6 +159,7 @@ final class RedisPods {
                 fact("POD_IP", "status.podIP"),
                 fact("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
+                env("BOOT_GUARD", "yes"),
                 env("CONF_DIR", CONF_DIR),
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),

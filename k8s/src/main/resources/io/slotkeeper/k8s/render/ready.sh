@@ -1,5 +1,6 @@
 #!/bin/sh
 # Whether this node serves: as primary, or as a replica in sync. A disruption budget counts on it.
+# It ignores the fence: new nodes stay fenced until the cluster is formed, and an outage of the coordinators must not empty the Service.
 set -eu
 if [ -n "${AUTH_DIR:-}" ]; then
   # What start.sh noted: the Secret may have changed since. A pod that an older start.sh began has no note.

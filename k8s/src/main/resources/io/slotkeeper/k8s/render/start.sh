@@ -1,5 +1,6 @@
 #!/bin/sh
 # Becomes redis-server. Needs CONF_DIR, RUN_DIR, DATA_DIR, POD_IP, POD_NAME, CLUSTER; AUTH_DIR where there is a password, TLS_DIR where there is TLS.
+# BOOT_GUARD=yes starts the server fenced.
 set -eu
 umask 077
 
@@ -20,9 +21,19 @@ if [ -n "${AUTH_DIR:-}" ] && [ ! -s "$RUN_DIR/password" ]; then
   cat "$AUTH_DIR/password" >"$RUN_DIR/password"
 fi
 
+# Threaded VADD ... CAS crashes Redis 8 during CLIENT PAUSE WRITE, and its AOF loads only if this is set at start.
+VSET=vset-force-single-threaded-execution
+
+# A server refuses to start with a directive that it does not know, and its version does not tell whether it has vector sets.
+# Without a port, a server that accepts its configuration exits with this message before it reads any data.
+supports_vset() {
+  printf 'port 0\nsave ""\n%s yes\n' "$VSET" | (cd "$RUN_DIR" && timeout 20 redis-server - 2>&1) | grep -q 'not listen anywhere'
+}
+
 rm -f "$RUN_DIR/left"
 {
   cat "$CONF_DIR/redis.conf"
+  if ! grep -qi "^$VSET " "$CONF_DIR/redis.conf" && supports_vset; then printf '%s yes\n' "$VSET"; fi
   printf 'dir %s\n' "$(quoted "$DATA_DIR")"
   # The second is for kubectl port-forward and exec. Where pods share one, as in the tests, LOCAL_ADDRESS is empty.
   printf 'bind %s %s\ncluster-announce-ip %s\n' "$POD_IP" "${LOCAL_ADDRESS-127.0.0.1}" "$POD_IP"
@@ -42,4 +53,9 @@ rm -f "$RUN_DIR/left"
   fi
 } >"$RUN_DIR/redis.conf"
 
-exec redis-server "$RUN_DIR/redis.conf"
+# The pod template enables the guard, because older pods also run the current script when their container restarts.
+set --
+if [ "${BOOT_GUARD:-}" = yes ]; then
+  set -- --min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999
+fi
+exec redis-server "$RUN_DIR/redis.conf" "$@"

@@ -24,7 +24,8 @@ class RestCoordinatorsTest {
               {"id":"1f","keys":null,"agent":"demo-shard-0-1","shard":"s1","role":"replica","process":"up","agentAlive":true,"linkUp":false},
               {"agent":"demo-shard-1-0","keys":17,"shard":null,"role":"spare","process":"gone","agentAlive":true,"linkUp":null}],
              "shards":[{"id":"s1","state":"active","slotCount":16384,
-              "findings":[{"code":"REPLICA_DOWN","text":"demo-shard-0-1 is down."}]}]}""";
+              "findings":[{"code":"BOOT_GUARD_MISSING","text":"Must not block a rolling update."},
+               {"code":"REPLICA_DOWN","text":"demo-shard-0-1 is down."}]}]}""";
 
     private static final String OPERATIONS = """
             {"operations":[{"id":3,"kind":"add-shard","state":"running","code":"RUNNING","text":"form shard s4",

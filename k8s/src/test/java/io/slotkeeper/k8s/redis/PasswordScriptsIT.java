@@ -1,5 +1,8 @@
 package io.slotkeeper.k8s.redis;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,6 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The scripts of a Redis pod with a real server, while its Secret changes. The pod has a loopback address of its own. */
 class PasswordScriptsIT {
     private static final String ADDRESS = "127.77.0.1";
+
+    /** Answers the probe of the start script as Redis 8 does. */
+    private static final String REDIS_8 = """
+            #!/bin/sh
+            if [ "$1" = - ]; then cat >/dev/null; echo "# Configured to not listen anywhere, exiting."; exit 1; fi
+            """;
+
+    private String path = System.getenv("PATH");
 
     /** Others may use the port of 127.0.0.1. */
     private String local = "";
@@ -95,6 +106,42 @@ class PasswordScriptsIT {
         assertThat(logins.passwordForOthers(local, "one", Optional.empty())).contains("one");
     }
 
+    @Test
+    void aServerBootsFencedAndStillPassesTheReadinessProbe() throws Exception {
+        secret("one", "");
+        Files.writeString(pod.resolve("conf/redis.conf"), "port 6379\nprotected-mode no\nmin-replicas-to-write 0\n");
+        run("start.sh");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
+
+        assertThat(ask("SET", "key", "1")).contains("NOREPLICAS");
+        assertThat(ask("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', yes", "vset-force-single-threaded-execution no, no"})
+    void vectorSetsAreSingleThreadedUnlessTheSpecSaysOtherwise(String line, String expected) throws Exception {
+        Path binaries = Files.createDirectory(pod.resolve("bin"));
+        Files.writeString(binaries.resolve("redis-server"), REDIS_8);
+        assertThat(binaries.resolve("redis-server").toFile().setExecutable(true)).isTrue();
+        path = binaries + File.pathSeparator + path;
+        secret("one", "");
+        Files.writeString(pod.resolve("conf/redis.conf"), line + "\n");
+
+        assertThat(run("start.sh").waitFor()).isZero();
+
+        assertThat(Files.readAllLines(pod.resolve("run/redis.conf")))
+                .filteredOn(each -> each.startsWith("vset-"))
+                .containsExactly("vset-force-single-threaded-execution " + expected);
+    }
+
+    private static String ask(String... command) throws IOException {
+        List<String> words = new ArrayList<>(List.of("redis-cli", "-h", ADDRESS));
+        words.addAll(List.of(command));
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().put("REDISCLI_AUTH", "one");
+        return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     private void secret(String password, String alsoAccepted) throws IOException {
         Files.writeString(pod.resolve("auth/password"), password);
         Files.writeString(pod.resolve("auth/also-accepted"), alsoAccepted);
@@ -114,6 +161,8 @@ class PasswordScriptsIT {
                 .redirectErrorStream(true)
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(pod.resolve("log").toFile()));
+        builder.environment().put("PATH", path);
+        builder.environment().put("BOOT_GUARD", "yes");
         builder.environment().put("POD_IP", ADDRESS);
         builder.environment().put("LOCAL_ADDRESS", local);
         builder.environment().put("POD_NAME", "demo-shard-0-0");

@@ -260,15 +260,23 @@ class RenderingTest {
                 .isNotEqualTo(before);
     }
 
-    /** Fingerprints that the first release gave them: another one would replace all pods when only the operator is new. */
+    /** Another fingerprint replaces all pods when only the operator is upgraded. Change these only on purpose, with a changelog entry. */
     @Test
-    void podsOfTheFirstReleaseKeepTheirFingerprint() {
+    void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";
         assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("d01be4353079e28c");
         assertThat(template(spec -> spec.append(images)
                         .append(", config: {maxmemory: 1gb, save: 60 1000, tcp-backlog: 1024}}\n")
                         .append("storage: {size: 1Gi}\nauth: {secretName: pw}\ntls: {secretName: tls}\n")))
                 .isEqualTo("51bfd4c72b864151");
+    }
+
+    @Test
+    void redisPodsBootFenced() {
+        StatefulSet set = new RedisPods(Request.ofSpec(Clusters.named("demo"), IMAGES, "")).render(0, 2);
+        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
+                .extracting(variable -> variable.getName() + "=" + variable.getValue())
+                .contains("BOOT_GUARD=yes");
     }
 
     @Test
