@@ -38,6 +38,9 @@ public final class Packages {
     private static final Set<String> ONLY_IN_IMAGES = Set.of("operator", "leave");
     private static final List<String> MONITORING = List.of("slotkeeper-alerts.yaml", "slotkeeper-dashboard.json");
 
+    private static final List<String> UNITS =
+            List.of("slotkeeper-coordinator.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
+
     private final List<Library> libraries;
     private final List<Library> kubernetes;
     private final List<Reference> commands;
@@ -60,6 +63,9 @@ public final class Packages {
     private void make() throws IOException {
         Path target = module.resolve("target");
         FileTree archive = program().addAll(settings(), "etc/").addAll(texts(), "share/");
+        for (String unit : UNITS) {
+            archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit, FileTree.TEXT);
+        }
         String name = "slotkeeper-" + version;
         try (OutputStream out = Files.newOutputStream(target.resolve(name + ".tar.gz"))) {
             archive.writeTo(out, name + "/");
@@ -72,7 +78,7 @@ public final class Packages {
                 .addAll(settings(), "etc/slotkeeper/")
                 .addAll(texts(), "usr/share/")
                 .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.TEXT);
-        for (String unit : new String[] {"slotkeeper-coordinator.service", "slotkeeper-agent@.service"}) {
+        for (String unit : UNITS) {
             installed.copy(source("systemd/" + unit), "lib/systemd/system/" + unit, FileTree.TEXT);
         }
         installed.copy(source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.TEXT);
@@ -123,6 +129,9 @@ public final class Packages {
                 .add("doc/slotkeeper/licences.txt", BillOfMaterials.text(libraries))
                 .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE", FileTree.TEXT)
                 .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.TEXT);
+        ServerDropIns.render(Files.readString(source("systemd/server-drop-in.conf")))
+                .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
+        files.copy(source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.PROGRAM);
         for (String name : MONITORING) {
             files.copy(repository("deploy/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.TEXT);
         }

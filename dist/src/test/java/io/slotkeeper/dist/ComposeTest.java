@@ -42,6 +42,15 @@ class ComposeTest {
         assertThat(agents).extracting(AgentSettings::zone).containsOnly("a", "b", "c");
     }
 
+    @Test
+    void allNodesBootFenced() throws IOException {
+        for (int i = 1; i <= 6; i++) {
+            assertThat(services().get("r" + i).get("command").toString())
+                    .endsWith(" --min-replicas-to-write 255 --repl-diskless-sync yes"
+                            + " --repl-diskless-sync-delay 999999999");
+        }
+    }
+
     private static Map<String, Map<String, Object>> services() throws IOException {
         Map<String, Map<String, Map<String, Object>>> file =
                 new Yaml().load(Files.readString(Path.of("../deploy/compose.yaml")));

@@ -106,6 +106,12 @@ class PackagesIT {
         assertThat(dpkg(root, "-i", file).output()).contains("Setting up slotkeeper");
         assertThat(root.resolve("usr/bin/slotkeeper")).isSymbolicLink().exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agent@.service")).exists();
+        assertThat(root.resolve("lib/systemd/system/slotkeeper-agents.target")).exists();
+        assertThat(root.resolve("usr/share/slotkeeper/systemd/redis-server.conf")).exists();
+        assertThat(root.resolve("usr/share/slotkeeper/systemd/drain-before-stop")).isExecutable();
+        assertThat(root.resolve("lib/systemd/system/redis-server.service.d"))
+                .as("an unmanaged server must not start fenced")
+                .doesNotExist();
 
         Path settings = root.resolve("etc/slotkeeper/coordinator.yaml");
         Files.writeString(settings, "id: c7\n");
