@@ -17,6 +17,9 @@ import java.util.concurrent.TimeoutException;
 /** Opens streams and reads the map at one coordinator after the other. Methods block; used by one thread. */
 final class CoordinatorLink {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Allows one lost SYN. A vanished coordinator drops packets, and the next one must be reached before commands give up after 5 s. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
     private static final String SUBPROTOCOL = "slotkeeper.v1.json";
     private static final String AUTHORIZATION = "Authorization";
     private static final char DELETE = 0x7f;
@@ -46,12 +49,12 @@ final class CoordinatorLink {
         this(coordinators, TIMEOUT);
     }
 
-    /** Connecting may take as long as {@code timeout}, a whole answer twice that. */
+    /** The headers of an answer may take as long as {@code timeout}, a whole answer twice that. */
     CoordinatorLink(Coordinators coordinators, Duration timeout) {
         this.coordinators = coordinators;
         this.timeout = timeout;
         HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         coordinators.trust().ifPresent(builder::sslContext);
         this.http = builder.build();
     }

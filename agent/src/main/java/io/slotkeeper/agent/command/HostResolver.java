@@ -1,5 +1,9 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.bus.line.TimeLimit;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.net.UnknownHostException;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -11,26 +15,51 @@ import java.util.regex.Pattern;
 final class HostResolver {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
-    private final Vertx vertx;
+    private static final Logger LOG = LoggerFactory.getLogger(HostResolver.class);
+    private static final int TIMEOUT_MILLIS = 1000;
 
-    HostResolver(Vertx vertx) {
-        this.vertx = vertx;
+    private final Vertx vertx;
+    private final NameService nameService;
+
+    /** A blocking lookup. */
+    interface NameService {
+        String addressOf(String host) throws UnknownHostException;
     }
 
-    /** The same endpoints with addresses; fails when a name is not known. */
+    HostResolver(Vertx vertx) {
+        this(vertx, host -> InetAddress.getByName(host).getHostAddress());
+    }
+
+    HostResolver(Vertx vertx, NameService nameService) {
+        this.vertx = vertx;
+        this.nameService = nameService;
+    }
+
+    /**
+     * The endpoints whose names resolve in time, with addresses. The name of a vanished host must not keep the node from meeting the others, so
+     * this fails only if no name resolves.
+     */
     Future<List<Endpoint>> resolve(List<Endpoint> endpoints) {
-        List<Future<Endpoint>> resolved = endpoints.stream().map(this::resolve).toList();
-        return Future.all(resolved)
-                .map(all -> resolved.stream().map(Future::result).toList());
+        List<Future<Endpoint>> lookups = endpoints.stream().map(this::resolve).toList();
+        return Future.join(lookups).transform(all -> {
+            List<Endpoint> resolved = lookups.stream()
+                    .filter(Future::succeeded)
+                    .map(Future::result)
+                    .toList();
+            return all.failed() && resolved.isEmpty()
+                    ? Future.failedFuture(all.cause())
+                    : Future.succeededFuture(resolved);
+        });
     }
 
     private Future<Endpoint> resolve(Endpoint endpoint) {
         if (ADDRESS.matcher(endpoint.host()).matches()) {
             return Future.succeededFuture(endpoint);
         }
-        // The JDK asks the system's resolver and blocks.
-        return vertx.executeBlocking(
-                        () -> InetAddress.getByName(endpoint.host()).getHostAddress(), false)
-                .map(address -> new Endpoint(endpoint.id(), address, endpoint.port(), endpoint.busPort()));
+        // The JDK asks the system's resolver and blocks. It caches a late answer for the next attempt.
+        Future<String> lookup = vertx.executeBlocking(() -> nameService.addressOf(endpoint.host()), false);
+        return TimeLimit.within(vertx, TIMEOUT_MILLIS, lookup)
+                .map(address -> new Endpoint(endpoint.id(), address, endpoint.port(), endpoint.busPort()))
+                .onFailure(e -> LOG.debug("Cannot resolve {}: {}", endpoint.host(), e.toString()));
     }
 }

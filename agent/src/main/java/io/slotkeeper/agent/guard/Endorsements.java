@@ -50,7 +50,10 @@ final class Endorsements {
 
     /** Takes questions. */
     Future<Void> start(Function<EndorseRequest, EndorseReply> answers) {
-        NetServerOptions plain = new NetServerOptions();
+        // A peer that vanishes after connecting never closes its connection.
+        NetServerOptions plain = new NetServerOptions()
+                .setIdleTimeout(CONNECT_TIMEOUT_MILLIS)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         return vertx.createNetServer(serving.identity()
                         .map(own -> own.secure(plain, ClusterRole.AGENT))
                         .orElse(plain))

@@ -1,5 +1,9 @@
 package io.slotkeeper.cli.client;
 
+import java.net.http.HttpResponse;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Comparator;
+import java.util.Set;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.client.Coordinators;
@@ -33,6 +37,9 @@ public final class CoordinatorClient {
     private final ClientAccess access;
     private final HttpClient http;
 
+    /** Coordinators whose last request failed. They are tried last, because a vanished host costs a whole timeout each time. */
+    private final Set<URI> unreachable;
+
     /** For these base addresses, in the order in which they are tried; at least one. */
     public CoordinatorClient(List<URI> coordinators) {
         this(coordinators, ClientAccess.NONE);
@@ -40,13 +47,14 @@ public final class CoordinatorClient {
 
     /** The same, for coordinators that want a token or speak TLS. */
     public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
-        this(coordinators, access, connections(coordinators, access));
+        this(coordinators, access, connections(coordinators, access), ConcurrentHashMap.newKeySet());
     }
 
-    private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http) {
+    private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http, Set<URI> unreachable) {
         this.coordinators = List.copyOf(coordinators);
         this.access = access;
         this.http = http;
+        this.unreachable = unreachable;
     }
 
     private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
@@ -64,7 +72,7 @@ public final class CoordinatorClient {
     /** One client for each coordinator, which asks no other. */
     public List<CoordinatorClient> each() {
         return coordinators.stream()
-                .map(coordinator -> new CoordinatorClient(List.of(coordinator), access, http))
+                .map(coordinator -> new CoordinatorClient(List.of(coordinator), access, http, unreachable))
                 .toList();
     }
 
@@ -119,7 +127,7 @@ public final class CoordinatorClient {
     private String send(Call call) {
         List<String> failures = new ArrayList<>();
         Optional<ProblemException> unavailable = Optional.empty();
-        for (URI coordinator : coordinators) {
+        for (URI coordinator : reachableFirst()) {
             try {
                 return sendTo(coordinator, call);
             } catch (ProblemException e) {
@@ -138,10 +146,28 @@ public final class CoordinatorClient {
         throw Reachability.none(failures);
     }
 
+    private List<URI> reachableFirst() {
+        Set<URI> failed = Set.copyOf(unreachable);
+        return coordinators.stream()
+                .sorted(Comparator.comparing(failed::contains))
+                .toList();
+    }
+
+    private HttpResponse<String> exchange(URI coordinator, Call call) throws IOException, InterruptedException {
+        try {
+            var response = http.send(call.to(coordinator, authorization()), BodyHandlers.ofString());
+            unreachable.remove(coordinator);
+            return response;
+        } catch (IOException e) {
+            unreachable.add(coordinator);
+            throw e;
+        }
+    }
+
     /** Throws IOException only when the call may be tried elsewhere. */
     private String sendTo(URI coordinator, Call call) throws IOException {
         try {
-            var response = http.send(call.to(coordinator, authorization()), BodyHandlers.ofString());
+            var response = exchange(coordinator, call);
             if (response.statusCode() / 100 == 2) {
                 return response.body();
             }

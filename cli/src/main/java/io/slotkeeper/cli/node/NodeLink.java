@@ -32,12 +32,12 @@ public final class NodeLink implements Closeable {
     private final RespReader answers;
     private final OutputStream out;
 
-    private NodeLink(ShardNode node, Socket socket) throws IOException {
+    private NodeLink(ShardNode node, Socket socket, Socket plain) throws IOException {
         this.node = node;
         this.socket = socket;
         this.in = new BufferedInputStream(socket.getInputStream(), BUFFER);
         this.answers = new RespReader(in, node.toString());
-        this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER);
+        this.out = new BufferedOutputStream(new TimedOutput(socket.getOutputStream(), plain, ANSWER_MILLIS), BUFFER);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class NodeLink implements Closeable {
             plain.setSoLinger(true, 0);
             plain.setSoTimeout(ANSWER_MILLIS);
             plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
-            NodeLink link = new NodeLink(node, access.tls().isPresent() ? secured(access, node, plain) : plain);
+            NodeLink link = new NodeLink(node, access.tls().isPresent() ? secured(access, node, plain) : plain, plain);
             link.logIn(access.login());
             return link;
         } catch (IOException | RuntimeException e) {

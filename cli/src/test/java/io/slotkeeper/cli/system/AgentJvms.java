@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.system;
 
+import io.slotkeeper.testkit.net.TestNetwork;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisServer;
@@ -212,6 +213,16 @@ final class AgentJvms implements AutoCloseable {
         servers.put(name, after);
         after.start().awaitAnswering(SystemCluster.SOON);
         start(name, after);
+    }
+
+    /** Stops all nodes and agents, and starts them with their data at new addresses. The old addresses drop packets. */
+    void readdressAll() {
+        TestNetwork network = options.places().network().orElseThrow();
+        names().forEach(name -> jvms.remove(name).close());
+        servers.values().forEach(RedisServer::stop);
+        servers.replaceAll((name, before) ->
+                new RedisServer(before.binary(), before.options().withHost(network.readdress(name))));
+        servers.forEach((name, server) -> start(name, server.start().awaitAnswering(SystemCluster.SOON)));
     }
 
     /** Kills the node if it runs, deletes its data and starts it at once, with other options from now on. */

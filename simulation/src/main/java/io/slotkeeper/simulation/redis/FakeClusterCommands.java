@@ -65,6 +65,16 @@ public final class FakeClusterCommands {
         }
     }
 
+    /** The former addresses of both nodes drop packets: they exchange no gossip until a {@code CLUSTER MEET}. */
+    public void blackHole(FakeNode one, FakeNode other) {
+        tables.blackHole(one, other);
+    }
+
+    /** Whether two nodes still look for each other at addresses that drop packets. */
+    public boolean isBlackHoled(FakeNode one, FakeNode other) {
+        return tables.isBlackHoled(one, other);
+    }
+
     /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
     boolean follow(FakeNode node, NodeId other) {
         FakeNode primary = nodes.get(other);

@@ -38,7 +38,7 @@ final class FakeGossip {
             FakeReplication replication,
             FakeNodeTables tables) {
         this.time = time;
-        this.connected = connected;
+        this.connected = connected.and((one, other) -> !tables.isBlackHoled(one, other));
         this.nodes = nodes;
         this.all = all;
         this.replication = replication;

@@ -1,5 +1,7 @@
 package io.slotkeeper.simulation.redis;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.slot.SlotSet;
@@ -25,6 +27,12 @@ import java.util.Optional;
  */
 final class FakeNodeTables {
     private static final long BAN_NANOS = 60_000_000_000L;
+
+    /** The default {@code cluster-node-timeout}. */
+    private static final long NODE_TIMEOUT_MICROS = 15_000_000;
+
+    /** Pairs of nodes that know each other only at addresses that drop packets. */
+    private final Set<Set<NodeId>> blackHoles = new HashSet<>();
 
     private final VirtualTime time;
     private final List<FakeNode> all;
@@ -67,6 +75,22 @@ final class FakeNodeTables {
         other.known.add(node.id);
         node.lost.remove(other.id);
         other.lost.remove(node.id);
+        blackHoles.removeIf(pair -> pair.contains(node.id) && pair.contains(other.id) && !node.equals(other));
+    }
+
+    /** Two nodes lose each other without a refused connection, so they report it only after the node timeout. */
+    void blackHole(FakeNode one, FakeNode other) {
+        blackHoles.add(Set.of(one.id, other.id));
+        time.after(NODE_TIMEOUT_MICROS, () -> {
+            if (isBlackHoled(one, other)) {
+                one.lost.add(other.id);
+                other.lost.add(one.id);
+            }
+        });
+    }
+
+    boolean isBlackHoled(FakeNode one, FakeNode other) {
+        return !blackHoles.isEmpty() && !one.equals(other) && blackHoles.contains(Set.of(one.id, other.id));
     }
 
     /** A node gets a message of another, whose config epoch it has noted. */

@@ -289,10 +289,23 @@ public final class StagedCluster extends FakeCluster {
         bus().report(agent);
     }
 
+    /** All nodes come back at new addresses, and the old addresses drop packets. */
+    public void moveAllAndDropPackets() {
+        List<FakeAgent> all = List.copyOf(agents());
+        for (int i = 0; i < all.size(); i++) {
+            FakeAgent agent = all.get(i);
+            agent.moveTo("10.9.9." + (i + 1));
+            all.subList(0, i).forEach(other -> redis().commands().blackHole(agent.node(), other.node()));
+        }
+        all.forEach(bus()::report);
+    }
+
     /** Whether the node and all others have connections to each other. */
     public boolean knowsEverybody(FakeAgent agent) {
         return agent.node().lost.isEmpty()
-                && redis().nodes().stream().noneMatch(node -> node.lost.contains(agent.node().id));
+                && redis().nodes().stream()
+                        .noneMatch(node -> node.lost.contains(agent.node().id)
+                                || redis().commands().isBlackHoled(node, agent.node()));
     }
 
     /** The node is a replica whose first sync is not finished: its primary holds it back. */

@@ -73,6 +73,11 @@ final class Switch {
         Shell.run(host.tool("ip", "route", "add", subnet, "dev", device, "src", address));
     }
 
+    void readdress(Host before, Host after) {
+        Shell.run(before.tool("ip", "addr", "del", before.address() + "/24", "dev", before.device()));
+        giveAddress(after);
+    }
+
     long cut(Collection<Host> alone) {
         return batch(List.of("bridge", "-n", namespace), alone, host -> setState(host, DISABLED));
     }

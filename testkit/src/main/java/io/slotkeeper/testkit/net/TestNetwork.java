@@ -22,11 +22,14 @@ public final class TestNetwork implements AutoCloseable {
     public static final String OUTSIDE = "outside";
 
     private static final int MAX_HOSTS = 200;
+    private static final int LAST_ADDRESS = 254;
 
     private final Subnet subnet;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
+    private final List<Host> retired = new ArrayList<>();
     private final Switch wires;
     private final Thread hook = new Thread(this::remove, "slotkeeper-network");
+    private int nextAddress;
     private boolean closed;
 
     private TestNetwork(Subnet subnet) {
@@ -79,6 +82,7 @@ public final class TestNetwork implements AutoCloseable {
 
     private synchronized void build(List<String> names) {
         wires.create();
+        nextAddress = names.size() + 2;
         connect(new Host(OUTSIDE, subnet.address(1), Optional.empty(), subnet.outsideDevice()));
         for (int i = 0; i < names.size(); i++) {
             String namespace = subnet.name(names.get(i));
@@ -166,6 +170,25 @@ public final class TestNetwork implements AutoCloseable {
      */
     public synchronized long lose(int percent, Collection<Host> hosts) {
         return wires.lose(percent, hosts);
+    }
+
+    /**
+     * Gives a host an unused address. Until {@link #heal}, packets to the old address are dropped without any error, as for a deleted pod.
+     *
+     * @return the host with its new address
+     */
+    public synchronized Host readdress(String name) {
+        Host before = host(name);
+        if (before.namespace().isEmpty() || nextAddress > LAST_ADDRESS) {
+            throw new IllegalArgumentException("Host " + name + " cannot get another address.");
+        }
+        Host after = new Host(name, subnet.address(nextAddress++), before.namespace(), before.device());
+        wires.readdress(before, after);
+        hosts.put(name, after);
+        retired.add(before);
+        // Without these entries ARP would fail, and the sender would get "no route to host" after 3 s.
+        hosts.values().forEach(sender -> wires.misdirect(sender, retired));
+        return after;
     }
 
     /** Ends all faults. Connections find back by themselves, as fast as their retransmissions let them. */
