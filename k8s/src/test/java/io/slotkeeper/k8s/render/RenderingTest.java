@@ -264,11 +264,11 @@ class RenderingTest {
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";
-        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("d01be4353079e28c");
+        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("02e61efffdcbe67e");
         assertThat(template(spec -> spec.append(images)
                         .append(", config: {maxmemory: 1gb, save: 60 1000, tcp-backlog: 1024}}\n")
                         .append("storage: {size: 1Gi}\nauth: {secretName: pw}\ntls: {secretName: tls}\n")))
-                .isEqualTo("51bfd4c72b864151");
+                .isEqualTo("12ed269281fa185f");
     }
 
     @Test
