@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import java.util.Optional;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -39,7 +40,31 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
 
     @Override
     public Future<Outcome> handle(Order.Meet order, Permit permit) {
-        return node.refresh().compose(read -> resolver.resolve(order.peers())).compose(peers -> meet(peers, permit));
+        return node.refresh()
+                .compose(read -> resolver.resolve(order.peers()))
+                .compose(peers -> meet(peers, permit))
+                .compose(outcome -> correctOwnAddress().otherwiseEmpty().map(outcome));
+    }
+
+    /**
+     * A server updates its own IP address only when it receives a {@code MEET}. Until then {@code CLUSTER SLOTS} sends clients to its old address.
+     * The peers that it has just met send none, so it meets itself. If that fails, the peers were introduced all the same.
+     */
+    private Future<Void> correctOwnAddress() {
+        Optional<ClusterNodeLine> myself = node.clusterNodes()
+                .map(ClusterNodesReply::myself)
+                .filter(line -> !line.host().isEmpty());
+        if (myself.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return resolver.resolve(List.of(visitor.ownEndpoint(myself.get())))
+                .map(own -> own.stream()
+                        .filter(address -> !address.host().equals(myself.get().host()))
+                        .toList())
+                .compose(this::present)
+                .compose(own -> own.isEmpty()
+                        ? Future.succeededFuture()
+                        : node.run(meetRequests(own)).mapEmpty());
     }
 
     private Future<Outcome> meet(List<Endpoint> peers, Permit permit) {
@@ -62,8 +87,8 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                 .toList());
     }
 
-    private Future<Outcome> introduce(List<Endpoint> peers, Permit permit) {
-        List<Request> requests = peers.stream()
+    private static List<Request> meetRequests(List<Endpoint> peers) {
+        return peers.stream()
                 .map(peer -> NodeRequests.of(
                         "CLUSTER",
                         "MEET",
@@ -71,6 +96,10 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                         Integer.toString(peer.port()),
                         Integer.toString(peer.busPort())))
                 .toList();
+    }
+
+    private Future<Outcome> introduce(List<Endpoint> peers, Permit permit) {
+        List<Request> requests = meetRequests(peers);
         if (requests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }

@@ -33,6 +33,11 @@ public final class Visitor {
         this.knock = new RedisPing(vertx);
     }
 
+    /** Where other nodes reach this agent's node, given the node's line about itself. */
+    public Endpoint ownEndpoint(ClusterNodeLine myself) {
+        return new Endpoint(myself.id(), options.announced().host(), myself.port(), myself.busPort());
+    }
+
     /** Never fails. */
     public Future<Presence> visit(Endpoint node) {
         return visit(node, address -> {

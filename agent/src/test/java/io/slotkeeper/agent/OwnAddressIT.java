@@ -1,0 +1,43 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class OwnAddressIT {
+    private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
+
+    @AfterEach
+    void stop() {
+        harness.close();
+    }
+
+    @Test
+    void aNodeThatListsItsOldAddressLearnsTheNewOneDuringAnIntroduction() throws Exception {
+        String before = harness.awaitView(0, view -> true).runId();
+        RedisServer server = harness.redis.server(0);
+        server.stop();
+        Path file = server.options().directory().resolve("nodes.conf");
+        Files.writeString(file, Files.readString(file).replaceFirst(" [0-9.]*:", " 127.0.0.9:"));
+        harness.restart(0);
+        harness.awaitView(0, view -> !view.runId().equals(before));
+        try (RedisProbe probe = new RedisProbe(server.address())) {
+            assertThat(probe.command("CLUSTER", "NODES").toString()).contains("127.0.0.9:");
+
+            harness.order(0, new Order.Meet(List.of(harness.endpoint(0))));
+
+            await().untilAsserted(() -> assertThat(probe.command("CLUSTER", "NODES").toString())
+                    .contains(server.address() + "@")
+                    .doesNotContain("127.0.0.9:"));
+        }
+    }
+}
