@@ -3,6 +3,7 @@ package io.slotkeeper.agent;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.core.slot.KeySlot;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
 
 /**
  * A source gives a connection up when it gets no answer, and sends the keys again over another. What it had written to the first still arrives when
@@ -108,6 +111,34 @@ class ImportGateIT {
         assertThat(atTarget(name + 1)).isEqualTo("newer");
     }
 
+    /** The attempt may be one that the source has given up; a client has deleted the key there and written it here. */
+    @Test
+    void theGateDeletesNothing() throws IOException {
+        migrate("rewritten", "first");
+        try (Sender late = new Sender("rewritten", "first")) {
+            target.asking();
+            target.set("rewritten", "first");
+            assertThat(late.send()).isEqualTo("-" + ImportGate.STALE_COPY);
+        }
+        assertThat(atTarget("rewritten")).isEqualTo("first");
+    }
+
+    @Test
+    void aFenceWaitsForWhatTheNodeHasYetToExecute() throws IOException {
+        try (Sender early = new Sender("fenced", "first");
+                Sender fence = new Sender("fenced", "first")) {
+            target.clientPause(300, ClientPauseMode.WRITE);
+            early.socket.getOutputStream().write(early.restore().toArray());
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> target.info("clients").contains("blocked_clients:1") || atTarget("fenced") != null);
+            early.socket.close();
+            assertThat(fence.ask(new RespWriter().command("RESTORE-ASKING", "fenced")))
+                    .startsWith("-ERR");
+            assertThat(atTarget("fenced")).isEqualTo("first");
+        }
+    }
+
     /** Sources on one host are told apart by their slots. */
     @Test
     void aNewerConnectionLeavesOtherSlotsAlone() throws IOException {
@@ -140,7 +171,7 @@ class ImportGateIT {
 
         try (Sender again = new Sender("{kept}" + tries.get(), hashTable("second"))) {
             target.configResetStat();
-            assertThat(again.send()).startsWith("-TRYAGAIN").contains("removed");
+            assertThat(again.send()).isEqualTo("-" + ImportGate.STALE_COPY);
             assertThat(target.info("commandstats"))
                     .as("a value may not fit into the agent")
                     .doesNotContain("cmdstat_dump");
@@ -216,11 +247,15 @@ class ImportGateIT {
 
         /** Returns the answer; null when the gate hangs up. */
         String send(String... options) throws IOException {
+            return ask(restore(options));
+        }
+
+        RespWriter restore(String... options) {
             RespWriter restore = new RespWriter().begin(4 + options.length);
             Stream.of("RESTORE-ASKING", key, "0").map(RespWriter::bytes).forEach(restore::word);
             restore.word(value);
             Stream.of(options).map(RespWriter::bytes).forEach(restore::word);
-            return ask(restore);
+            return restore;
         }
 
         private String ask(RespWriter command) throws IOException {

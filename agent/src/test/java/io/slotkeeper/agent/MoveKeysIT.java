@@ -1,6 +1,5 @@
 package io.slotkeeper.agent;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,14 +13,12 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,57 +89,83 @@ class MoveKeysIT {
         assertWentAloneWithMoreTime(key);
     }
 
-    /** The target's agent stands still for two attempts, and then reads them one after the other. */
+    /** The target has the copy, and the source times out. A client deletes the key as soon as the source lets it. */
     @Test
-    void attemptsThatWereGivenUpReplaceNothingThatClientsHaveWrittenSince() throws IOException {
+    void aKeyThatIsDeletedAfterAFailedAttemptStaysDeleted() throws IOException {
+        String key = key(1, 0, 0);
+        source.command("SET", key, "old");
+        source.command("SET", key(1, 1, 0), "kept");
+        openSlots();
+        try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
+            Order move = moveThrough(proxy.port());
+            CompletableFuture<CommandReply> attempt = CompletableFuture.supplyAsync(() -> harness.order(0, move));
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> target.dbSize() == 2 || attempt.isDone());
+            assertThat(source.command("DEL", key)).isEqualTo(1L);
+            assertThat(attempt.join().text()).contains("IOERR");
+            assertThat(atTarget("GET", key)).isNull();
+            moveAll(move);
+        }
+        assertThat(atTarget("GET", key)).isNull();
+        assertThat(atTarget("GET", key(1, 1, 0))).isEqualTo("kept");
+    }
+
+    /** A {@code REPLACE} that timed out could overwrite what clients write on the target later. */
+    @Test
+    void aRetryBringsTheNewestValueWithoutReplace() throws IOException {
         String key = key(1, 0, 0);
         source.command("SET", key, "old");
         openSlots();
-        List<byte[]> late = List.of(unansweredAttempt(), unansweredAttempt());
-        source.command("DEL", key);
-        atTarget("SET", key, "new");
-
-        for (byte[] attempt : late) {
-            deliver(attempt);
+        try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
+            assertThat(harness.order(0, moveThrough(proxy.port())).text()).contains("IOERR");
+            source.command("SET", key, "new");
+            moveAll(moveThrough(proxy.port()));
         }
-
         assertThat(atTarget("GET", key)).isEqualTo("new");
+        assertThat(source.command("SLOWLOG", "GET", "10000").toString()).doesNotContain("REPLACE, KEYS");
+    }
+
+    /** As after a restart of the source's agent: only the gate knows where the copy came from. */
+    @Test
+    void aStaleCopyIsDeletedAndOneOfUnknownOriginIsNot() {
+        String stale = key(1, 0, 0);
+        String unknown = key(2, 0, 0);
+        source.command("SET", stale, "old");
+        source.command("SET", unknown, "of the source");
+        openSlots();
+        source.command("MIGRATE", "127.0.0.1", Integer.toString(gatePort()), stale, "0", "5000", "COPY");
+        source.command("SET", stale, "new");
+        atTarget("SET", unknown, "of the target");
+
+        Order move = moveThrough(gatePort());
+        Awaitility.await().until(() -> harness.order(0, move).text().startsWith("BUSY_KEY: "));
+        assertThat(atTarget("GET", unknown)).isEqualTo("of the target");
+        atTarget("DEL", unknown);
+        moveAll(move);
+        assertThat(atTarget("GET", stale)).isEqualTo("new");
     }
 
     @Test
-    void theCopyOfAnAttemptThatWasGivenUpIsReplacedWhileTheSourceHasTheKey() throws IOException {
-        String key = key(1, 0, 0);
-        source.command("SET", key, "old");
+    void writesAreNotPausedWhileBatchesSucceedAndADeniedMigrateIsNamed() {
+        source.command("SET", key(1, 0, 0), "v");
         Order move = openSlots();
-        deliver(unansweredAttempt());
-        assertThat(atTarget("GET", key)).isEqualTo("old");
-        source.command("SET", key, "new");
-
+        source.command("ACL", "SETUSER", "default", "-migrate");
+        assertThat(harness.order(0, move).text()).startsWith("SOURCE_REFUSES: ");
+        source.command("ACL", "SETUSER", "default", "+migrate");
+        source.command("SLOWLOG", "RESET");
+        if (harness.order(0, move).text().isEmpty()) {
+            assertThat(source.command("SLOWLOG", "GET", "10000").toString()).doesNotContain("PAUSE");
+        }
         moveAll(move);
-
-        assertThat(atTarget("GET", key)).isEqualTo("new");
     }
 
-    /** What the source writes to a gate that does not answer. */
-    private byte[] unansweredAttempt() throws IOException {
-        try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Endpoint gate = new Endpoint(harness.id(1), mute.getInetAddress().getHostAddress(), mute.getLocalPort(), 0);
-            assertThat(harness.order(0, moveTo(gate)).text()).contains("IOERR");
-            try (Socket givenUp = mute.accept()) {
-                return givenUp.getInputStream().readAllBytes();
-            }
-        }
+    private int gatePort() {
+        return harness.last(1).guarding().importPort();
     }
 
-    private void deliver(byte[] attempt) throws IOException {
-        try (Socket gate = new Socket(
-                InetAddress.getLoopbackAddress(), harness.last(1).guarding().importPort())) {
-            gate.setSoTimeout(30_000);
-            gate.getOutputStream().write(attempt);
-            BufferedReader answers = new BufferedReader(new InputStreamReader(gate.getInputStream(), US_ASCII));
-            assertThat(answers.readLine()).as("SELECT").isEqualTo("+OK");
-            assertThat(answers.readLine()).as("RESTORE").isNotNull();
-        }
+    private Order moveThrough(int port) {
+        return moveTo(new Endpoint(harness.id(1), "127.0.0.1", port, 0));
     }
 
     private Object atTarget(String... command) {
@@ -152,7 +175,7 @@ class MoveKeysIT {
 
     private void assertWentAloneWithMoreTime(String key) {
         assertThat(source.command("SLOWLOG", "GET", "10000").toString())
-                .containsPattern(", 0, 2[0-9]{3}, (REPLACE, )?KEYS, " + Pattern.quote(key + "]"));
+                .containsPattern(", 0, 2[0-9]{3}, KEYS, " + Pattern.quote(key + "]"));
     }
 
     private static String key(int slot, int number, int length) {

@@ -106,7 +106,7 @@ final class Handlers {
         on(OrderType.TAKE_SLOTS, SlotOrder.TakeSlots.class, new TakeSlotsHandler(node, marks));
         on(OrderType.DISOWN_SLOTS, SlotOrder.DisownSlots.class, new DisownSlotsHandler(node));
         on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
-        on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(side, node, options.credentials()));
+        on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
         FinishedCopies finished = new FinishedCopies();
         SlotSwitches switches = new SlotSwitches(vertx, options);
         on(

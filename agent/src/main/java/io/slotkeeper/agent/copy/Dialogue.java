@@ -34,6 +34,11 @@ final class Dialogue {
         return with(socket, credentials, error -> SourceProblem.of("take " + words[0], error), words);
     }
 
+    /** Logs in through an import gate, which passes on only the commands of a {@code MIGRATE}. */
+    static Future<Void> atGate(NetSocket socket, Optional<Credentials> credentials) {
+        return with(socket, credentials, TargetProblem::of, "SELECT", "0");
+    }
+
     private static Future<Void> with(
             NetSocket socket, Optional<Credentials> credentials, UnaryOperator<String> meaning, String... words) {
         RespWriter out = new RespWriter();

@@ -12,7 +12,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,12 @@ import org.slf4j.LoggerFactory;
  * talk to the node itself then.
  */
 public final class ImportGate {
+    /**
+     * The error for a key whose copy on the node is stale; the source's agent deletes that copy. Agents of earlier releases retry with
+     * {@code REPLACE} after any {@code IOERR}, so the error has that code.
+     */
+    public static final String STALE_COPY = "IOERR the target holds a stale copy of the key";
+
     private static final Logger LOG = LoggerFactory.getLogger(ImportGate.class);
     private static final int CONNECT_MILLIS = 300;
 
@@ -35,6 +43,7 @@ public final class ImportGate {
     private final NodeCommands commands;
     private final KnownCopies copies = new KnownCopies();
     private final SlotSenders senders = new SlotSenders();
+    private final Set<ImportSession> sessions = new HashSet<>();
     private Optional<NetServer> server = Optional.empty();
 
     /**
@@ -93,14 +102,25 @@ public final class ImportGate {
         }
     }
 
+    /** Completes when the node has executed all that any connection has delivered so far. */
+    private Future<?> drained() {
+        return Future.join(sessions.stream().map(ImportSession::drained).toList());
+    }
+
     private void connected(NetSocket source) {
         source.pause();
         int connection = senders.next();
         Predicate<Buffer> current = key -> senders.admits(connection, key);
         NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_MILLIS);
         sockets.connect(node)
-                .onSuccess(
-                        target -> new ImportSession(source, target, commands, copies, current, sockets::close).start())
+                .onSuccess(target -> {
+                    ImportSession session = new ImportSession(source, target, commands, copies, current, this::drained);
+                    sessions.add(session);
+                    session.start().onComplete(ended -> {
+                        sessions.remove(session);
+                        sockets.close();
+                    });
+                })
                 .onFailure(e -> {
                     LOG.debug("The node cannot take keys: {}", e.getMessage());
                     sockets.close();

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,14 +27,16 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * the node already holds the key (BUSYKEY), and that copy is     answer to the source
- * the same, or the one that came in last, and was either never   TRYAGAIN, after the copy was removed: the source's counts
+ * the same, or the one that came in last, and was either never   STALE_COPY: the source's value counts
  * acknowledged or is unchanged since
  * the one that came in last, and either a client has changed     OK: the source's is a leftover of its failover
  * it for certain or the source sends the same again
  * anything else                                                  BUSYKEY: people decide
  * </pre>
  *
- * A connection that its source has given up is ended, see {@link SlotSenders}.
+ * The gate deletes nothing: it cannot know whether the source still has the key, or has long given up the call. A connection that its
+ * source has given up is ended, see {@link SlotSenders}. A {@code RESTORE} without a value is a fence: it is answered when the node has
+ * executed what other connections have delivered.
  */
 final class ImportSession {
     private static final Logger LOG = LoggerFactory.getLogger(ImportSession.class);
@@ -41,6 +45,7 @@ final class ImportSession {
     private static final long BYTES_PER_MILLI = 10_000;
 
     private static final String OK = "+OK";
+    private static final String STALE = "-" + ImportGate.STALE_COPY;
 
     /** By one replica or more; a node that is demoted answers with an error. */
     private static final Pattern CONFIRMED = Pattern.compile(":[1-9]\\d*");
@@ -57,7 +62,10 @@ final class ImportSession {
     private final NodeCommands commands;
     private final KnownCopies copies;
     private final Predicate<Buffer> current;
-    private final Runnable hangUp;
+    private final Supplier<Future<?>> allDrained;
+    private final Promise<Void> end = Promise.promise();
+    /** Completes when the node has answered all commands, or the connection to it is closed. */
+    private Promise<Void> idle = Promise.promise();
     /** Commands that the node has not answered yet. */
     private final Deque<RestoreCommand> sent = new ArrayDeque<>();
     /** Answers that are not given yet, in order. */
@@ -88,7 +96,7 @@ final class ImportSession {
 
     /**
      * @param current whether no newer connection has brought keys of a key's slot
-     * @param hangUp closes the connection to the node
+     * @param allDrained completes when all sessions are {@linkplain #drained drained}
      */
     ImportSession(
             NetSocket source,
@@ -96,17 +104,24 @@ final class ImportSession {
             NodeCommands commands,
             KnownCopies copies,
             Predicate<Buffer> current,
-            Runnable hangUp) {
+            Supplier<Future<?>> allDrained) {
         this.source = source;
         this.node = node;
         this.commands = commands;
         this.copies = copies;
         this.current = current;
-        this.hangUp = hangUp;
+        this.allDrained = allDrained;
     }
 
-    void start() {
+    /** Completes when the node has executed all commands that were passed on. */
+    Future<Void> drained() {
+        return sent.isEmpty() ? Future.succeededFuture() : idle.future();
+    }
+
+    /** Returns a future that completes when the connection to the node is no longer needed. */
+    Future<Void> start() {
         source.handler(chunk -> {
+            int delivered = sent.size();
             try {
                 scanner.scan(chunk);
             } catch (IllegalArgumentException e) {
@@ -114,6 +129,10 @@ final class ImportSession {
                 abandoned = true;
             }
             if (abandoned) {
+                // This chunk is not passed on.
+                while (sent.size() > delivered) {
+                    sent.removeLast();
+                }
                 source.close();
                 return;
             }
@@ -129,18 +148,31 @@ final class ImportSession {
         node.handler(this::replied);
         source.closeHandler(closed -> {
             abandoned = true;
-            hangUp.run();
+            // The node may execute what it has received even after a reset, and a fence has to wait for that.
+            drained().onComplete(executed -> end.tryComplete());
         });
-        node.closeHandler(closed -> source.close());
+        node.closeHandler(closed -> {
+            sent.clear();
+            signalIdle();
+            end.tryComplete();
+            source.close();
+        });
         source.exceptionHandler(e -> LOG.debug("The connection of a source broke", e));
         node.exceptionHandler(e -> LOG.debug("The connection to the node broke", e));
         source.resume();
+        return end.future();
+    }
+
+    private void signalIdle() {
+        Promise<Void> waiting = idle;
+        idle = Promise.promise();
+        waiting.complete();
     }
 
     private void passedOn(RestoreCommand command) {
         sent.addLast(command);
-        if (command.isRestore()) {
-            abandoned |= command.namesKey() && !current.test(command.key());
+        abandoned |= command.namesKey() && !current.test(command.key());
+        if (command.isRestore() && !command.isFence()) {
             unconfirmed = Math.max(0, unconfirmed)
                     + command.key().length()
                     + command.print().length();
@@ -170,6 +202,9 @@ final class ImportSession {
             }
         }
         flush();
+        if (sent.isEmpty()) {
+            signalIdle();
+        }
     }
 
     private void takeReply(String text) {
@@ -187,7 +222,13 @@ final class ImportSession {
 
     private Answer answer(RestoreCommand command, String text) {
         Answer answer = new Answer(command, text);
-        if (command.isRestore() && text.equals(OK)) {
+        if (command.isFence()) {
+            answer.text = null;
+            allDrained.get().onComplete(executed -> {
+                answer.text = text;
+                flush();
+            });
+        } else if (command.isRestore() && text.equals(OK)) {
             if (command.namesKey()) {
                 copies.cameIn(command.key(), command.print());
             }
@@ -241,33 +282,28 @@ final class ImportSession {
         }
         Optional<KnownCopies.Copy> known = copies.known(command.key());
         // The value of such a copy does not matter, and may be larger than the agent's memory.
-        boolean unused = known.filter(copy -> !copy.acknowledged()).isPresent();
-        return ask(unused ? "PTTL" : "DUMP", command.key()).compose(reply -> {
+        if (known.filter(copy -> !copy.acknowledged()).isPresent()) {
+            return Future.succeededFuture(STALE);
+        }
+        return ask("DUMP", command.key()).map(reply -> {
             if (abandoned || !current.test(command.key())) {
-                return Future.succeededFuture("-TRYAGAIN the key was sent again meanwhile");
+                return "-TRYAGAIN the key was sent again meanwhile";
             }
             if (reply.isAbsent()) {
-                return Future.succeededFuture(reply.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile");
+                return reply.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile";
             }
-            return unused
-                    ? remove(command.key())
-                    : compare(command, Fingerprint.of(reply.bytes()), known.map(KnownCopies.Copy::print), busy);
+            return compare(command, Fingerprint.of(reply.bytes()), known.map(KnownCopies.Copy::print), busy);
         });
     }
 
-    private Future<String> compare(
-            RestoreCommand command, Fingerprint here, Optional<Fingerprint> cameIn, String busy) {
+    private static String compare(RestoreCommand command, Fingerprint here, Optional<Fingerprint> cameIn, String busy) {
         if (here.sameValue(command.print()) || cameIn.filter(here::sameValue).isPresent()) {
-            return remove(command.key());
+            return STALE;
         }
         boolean leftover = cameIn.filter(
                         came -> here.otherValue(came) || command.print().sameValue(came))
                 .isPresent();
-        return Future.succeededFuture(leftover ? OK : busy);
-    }
-
-    private Future<String> remove(Buffer key) {
-        return ask("DEL", key).map("-TRYAGAIN a copy that an interrupted move had left was removed");
+        return leftover ? OK : busy;
     }
 
     private Future<NodeReply> ask(String command, Buffer key) {

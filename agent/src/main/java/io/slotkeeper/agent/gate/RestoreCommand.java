@@ -22,6 +22,11 @@ record RestoreCommand(String name, Buffer key, boolean nameless, Fingerprint pri
         return isRestore() && !nameless;
     }
 
+    /** Whether it names a key without a value: a source's agent cuts off earlier connections that way. */
+    boolean isFence() {
+        return isRestore() && print.equals(Fingerprint.NONE);
+    }
+
     static boolean isRestore(String name) {
         return name.toUpperCase(Locale.ROOT).startsWith("RESTORE");
     }

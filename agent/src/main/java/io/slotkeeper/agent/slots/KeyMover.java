@@ -1,30 +1,35 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.MigrationTarget;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run through the slots of an order, by {@code MIGRATE}, whose keys must be of one slot. Two batches are on their way at a time, so that the node
- * finds the next one when it has ended one; it serves its clients in between. A big key goes alone, with all the time that it needs: the node is blocked
- * meanwhile, so it is excused from answering. All on the agent's event loop.
+ * One run through the slots of a command, by {@code MIGRATE}, one batch at a time. It never sends {@code REPLACE}: a call that timed out may
+ * still reach the target after clients have written the key there. A failed batch is undone by {@link BatchRollback}.
+ *
+ * <p>A key that already exists on the target goes alone, so that the gate's verdict is about that key. A big key goes alone too, with all the
+ * time that it needs: the node is blocked meanwhile, so it is excused from answering. Runs on the agent's event loop.
  */
 final class KeyMover {
     private static final Logger LOG = LoggerFactory.getLogger(KeyMover.class);
@@ -37,27 +42,21 @@ final class KeyMover {
     /** Serializing, sending, restoring and replicating together are faster than this. */
     private static final long BYTES_PER_MILLI = 5_000;
 
-    private static final int BATCHES_AT_ONCE = 2;
-
+    private final Vertx vertx;
     private final NodeCommands node;
     private final NodeWatch watch;
     private final MigrateCommand command;
     private final SlotOrder.MoveKeys order;
     private final BatchSize batchSize;
     private final Permit permit;
-    private final Set<Buffer> leftovers;
+    private final FailedBatches failed;
+    private final MigrationTarget target;
+    private final BatchRollback rollback;
 
     private final KeyLister lister;
     private final Deque<Found> found = new ArrayDeque<>();
-    private final Promise<String> end = Promise.promise();
-    private long startNanos;
-    private int batches;
-    private boolean bigOnItsWay;
-    private boolean listing;
-    private boolean probing;
-    private boolean targetHasAnswered;
+    private final long startNanos = System.nanoTime();
     private String problem = "";
-    private long answeredNanos = System.nanoTime();
     /** Keys that were sent away. */
     private long sent;
 
@@ -68,8 +67,12 @@ final class KeyMover {
 
     private long longestMicros;
 
-    /** Keys of one slot that are to be moved; or moved again. */
-    private record Found(List<WeighedKey> keys, boolean again) {
+    /**
+     * Keys of one slot that are to be moved.
+     *
+     * @param onTarget the target already had a key of that name
+     */
+    private record Found(List<WeighedKey> keys, boolean onTarget) {
         List<Buffer> names() {
             return keys.stream().map(WeighedKey::key).toList();
         }
@@ -83,44 +86,47 @@ final class KeyMover {
      * The node, and what is known of it from one order to the next.
      *
      * @param watch is told when the node will be silent for long
-     * @param leftovers keys of batches that were interrupted: the target may hold copies of them. The node still holds them itself, so it has sent no
-     *     client to the target for them, and its own are the ones that count
      */
-    record Source(NodeCommands node, NodeWatch watch, BatchSize batchSize, Set<Buffer> leftovers) {}
+    record Source(
+            Vertx vertx,
+            AgentOptions options,
+            NodeCommands node,
+            NodeWatch watch,
+            BatchSize batchSize,
+            FailedBatches failed) {}
 
-    KeyMover(Source source, MigrateCommand command, SlotOrder.MoveKeys order, Permit permit, List<Holding> slots) {
+    KeyMover(Source source, SlotOrder.MoveKeys order, Permit permit, List<Holding> slots) {
+        this.vertx = source.vertx();
         this.node = source.node();
         this.watch = source.watch();
         this.batchSize = source.batchSize();
-        this.leftovers = source.leftovers();
-        this.command = command;
+        this.failed = source.failed();
+        this.command = new MigrateCommand(order.target(), source.options().credentials());
         this.order = order;
         this.permit = permit;
         this.lister = new KeyLister(node, slots, BatchSize.MOST_KEYS);
+        this.target = new MigrationTarget(vertx, source.options(), node, order.target());
+        this.rollback = new BatchRollback(vertx, node, target, failed, order.slots());
     }
 
     /** Completes with what went wrong, empty when nothing did. Fails when the node is lost. */
     Future<String> run() {
-        startNanos = System.nanoTime();
-        goOn();
-        return end.future();
+        return Retry.until(this::step, Future::succeededFuture)
+                .recover(failure -> Outcome.givenUp(failure).map(Outcome::text))
+                .onComplete(ended -> target.close());
     }
 
-    private void goOn() {
-        while (!isOver() && mayFollow()) {
-            if (found.getFirst().again() && !targetHasAnswered) {
-                probe(found.getFirst().keys().get(0));
-            } else {
-                send(nextBatch());
+    /** Returns a value when the run is over. */
+    private Future<Optional<String>> step() {
+        if (!problem.isEmpty()) {
+            return Future.succeededFuture(Optional.of(problem));
+        }
+        return rollback.run().compose(clean -> {
+            if (isOver() || (found.isEmpty() && !lister.hasNext())) {
+                return Future.succeededFuture(Optional.of(""));
             }
-        }
-        // Behind the last of the keys that are known: the node answers when they have gone.
-        if (!isOver() && found.isEmpty() && !listing && lister.hasNext()) {
-            list();
-        }
-        if (batches == 0 && !listing && !probing) {
-            end.tryComplete(problem);
-        }
+            return (found.isEmpty() ? list() : send(nextBatch())).map(Optional.<String>empty());
+        });
     }
 
     private boolean isOver() {
@@ -128,18 +134,7 @@ final class KeyMover {
         boolean late =
                 sent > 0 && System.nanoTime() - startNanos >= order.limits().maxMillis() * 1_000_000;
         boolean enough = order.limits().maxKeys() > 0 && sent >= order.limits().maxKeys();
-        return late
-                || enough
-                || permit.refusal().isPresent()
-                || !problem.isEmpty()
-                || end.future().isComplete();
-    }
-
-    private boolean mayFollow() {
-        if (found.isEmpty() || bigOnItsWay || probing) {
-            return false;
-        }
-        return batches < (isBig(found.getFirst().keys().get(0)) ? 1 : BATCHES_AT_ONCE);
+        return late || enough || permit.refusal().isPresent();
     }
 
     /** Whatever the leader expects: it has had only the first keys of each slot weighed. */
@@ -148,72 +143,77 @@ final class KeyMover {
         return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (ordered > 0 && key.bytes() > ordered);
     }
 
-    private void list() {
-        listing = true;
-        lister.next()
-                .compose(slots -> Future.all(slots.stream().map(this::weigh).toList()))
-                .onComplete(
-                        weighed -> {
-                            listing = false;
-                            goOn();
-                        },
-                        end::tryFail);
+    private Future<Void> list() {
+        return lister.next().compose(slots -> {
+            List<Buffer> names = slots.stream()
+                    .flatMap(List::stream)
+                    .map(name -> Buffer.buffer(name.bytes()))
+                    .toList();
+            Future<Set<Buffer>> onTarget = target.existing(names).map(Set::copyOf);
+            return Future.all(slots.stream().map(slot -> weigh(slot, onTarget)).toList())
+                    .mapEmpty();
+        });
     }
 
-    private Future<?> weigh(List<NodeReply> names) {
-        return WeighedKey.weigh(node, names, leftovers).onSuccess(this::add);
+    private Future<?> weigh(List<NodeReply> names, Future<Set<Buffer>> onTarget) {
+        return WeighedKey.weigh(node, names, failed.timedOut())
+                .compose(keys -> onTarget.onSuccess(existing -> add(keys, existing)));
     }
 
-    /**
-     * Offers a copy, which replaces nothing. A target that is still silent would read a {@code REPLACE} later, when clients may have deleted the key
-     * here and written it there.
-     */
-    private void probe(WeighedKey key) {
-        probing = true;
-        migrate(key, millis -> command.copyOf(List.of(key.key()), millis)).onComplete(this::probed, end::tryFail);
-    }
-
-    private void probed(NodeReply reply) {
-        probing = false;
-        if (MigrateCommand.isFromTarget(reply)) {
-            targetHasAnswered = true;
-        } else if (reply.isError()) {
-            problem = problem.isEmpty() ? command.problem(reply) : problem;
-        } else {
-            // The key has gone. Those that were found with it are listed again, by the next order at the latest.
-            found.removeFirst();
-        }
-        goOn();
-    }
-
-    private void send(Found batch) {
-        batches++;
+    private Future<Void> send(Found batch) {
         long begun = System.nanoTime();
-        Future<NodeReply> answer =
-                migrate(batch.keys().get(0), millis -> command.of(batch.names(), batch.again(), millis));
-        answer.onComplete(
-                reply -> {
-                    batches--;
-                    account(batch, reply, begun);
-                    answeredNanos = System.nanoTime();
-                    goOn();
-                },
-                end::tryFail);
+        WeighedKey first = batch.keys().get(0);
+        Future<NodeReply> answer = isBig(first) ? migrateBig(batch, first) : migrate(batch, TIMEOUT_MILLIS);
+        return answer.compose(reply -> {
+            if (reply.isError()) {
+                return refused(batch, reply);
+            }
+            account(batch, begun);
+            return Future.succeededFuture();
+        });
     }
 
-    private Future<NodeReply> migrate(WeighedKey first, LongFunction<Request> withinMillis) {
-        return isBig(first) ? migrateBig(first, withinMillis) : node.run(withinMillis.apply(TIMEOUT_MILLIS));
+    private Future<NodeReply> migrate(Found batch, long millis) {
+        List<Request> requests = new ArrayList<>(List.of(command.of(batch.names(), millis)));
+        if (!batch.onTarget()) {
+            requests.addAll(BatchRollback.pauseIfLeft(batch.names()));
+        }
+        return node.run(requests).map(replies -> replies.get(0)).onFailure(lost -> remember(batch, true));
     }
 
-    private Future<NodeReply> migrateBig(WeighedKey key, LongFunction<Request> withinMillis) {
+    private Future<NodeReply> migrateBig(Found batch, WeighedKey key) {
         long millis = LEAST_BIG_KEY_MILLIS + key.bytes() / BYTES_PER_MILLI;
         LOG.info("Moving a key of {} bytes blocks the node for up to {} ms", key.bytes(), millis);
-        bigOnItsWay = true;
         watch.excuse(millis);
-        return node.run(withinMillis.apply(millis)).andThen(ended -> {
-            bigOnItsWay = false;
-            watch.expectAnswers();
-        });
+        return migrate(batch, millis).andThen(ended -> watch.expectAnswers());
+    }
+
+    private Future<Void> refused(Found batch, NodeReply reply) {
+        if (MigrateCommand.isStaleCopy(reply)) {
+            // The next step deletes the copy, and the key is listed again.
+            failed.mayBeStale(batch.names());
+            return Future.succeededFuture();
+        }
+        problem = command.problem(reply);
+        boolean interrupted = MigrateCommand.isInterruption(reply);
+        remember(batch, interrupted);
+        if (batch.onTarget()) {
+            return Future.succeededFuture();
+        }
+        // A target that refuses keys may do so for minutes. Clients get their turn before the next attempt.
+        return rollback.runPaused()
+                .transform(ended -> interrupted
+                        ? Future.<Void>succeededFuture()
+                        : vertx.timer(2 * BatchRollback.PAUSE_MILLIS).<Void>mapEmpty());
+    }
+
+    private void remember(Found batch, boolean interrupted) {
+        if (interrupted) {
+            failed.interrupted(batch.names());
+        }
+        if (!batch.onTarget()) {
+            failed.mayBeStale(batch.names());
+        }
     }
 
     private Found nextBatch() {
@@ -224,8 +224,8 @@ final class KeyMover {
         Found next = found.removeFirst();
         int split = fitting(next.keys(), room);
         if (split < next.keys().size()) {
-            found.addFirst(new Found(next.keys().subList(split, next.keys().size()), next.again()));
-            next = new Found(next.keys().subList(0, split), next.again());
+            found.addFirst(new Found(next.keys().subList(split, next.keys().size()), next.onTarget()));
+            next = new Found(next.keys().subList(0, split), next.onTarget());
         }
         sent += next.keys().size();
         return next;
@@ -241,39 +241,36 @@ final class KeyMover {
         return count;
     }
 
-    private void account(Found batch, NodeReply reply, long begunNanos) {
-        String why = command.problem(reply);
-        if (!why.isEmpty()) {
-            if (MigrateCommand.isInterruption(reply)) {
-                leftovers.addAll(batch.names());
-            }
-            problem = problem.isEmpty() ? why : problem;
-            return;
-        }
-        batch.names().forEach(leftovers::remove);
+    private void account(Found batch, long begunNanos) {
+        failed.moved(batch.names());
         long bytes = batch.bytes();
         moved += batch.keys().size();
         movedBytes += bytes;
-        // A batch that was sent behind another one began when that one ended.
-        long micros = (System.nanoTime() - Math.max(begunNanos, answeredNanos)) / 1000;
+        long micros = (System.nanoTime() - begunNanos) / 1000;
         longestMicros = Math.max(longestMicros, micros);
         if (!isBig(batch.keys().get(0))) {
             batchSize.took(bytes, micros, order.limits().maxBlockMillis() * 1000);
         }
     }
 
-    private void add(List<WeighedKey> some) {
-        some.stream()
-                .filter(this::isBig)
-                .forEach(big -> found.addLast(new Found(List.of(big), leftovers.contains(big.key()))));
-        Map<Boolean, List<WeighedKey>> parts = some.stream()
-                .filter(one -> !isBig(one))
-                .collect(Collectors.partitioningBy(one -> leftovers.contains(one.key())));
-        parts.forEach((again, keys) -> {
-            if (!keys.isEmpty()) {
-                found.addLast(new Found(keys, again));
+    private void add(List<WeighedKey> keys, Set<Buffer> onTarget) {
+        List<WeighedKey> together = new ArrayList<>();
+        for (WeighedKey key : keys) {
+            boolean exists = onTarget.contains(key.key());
+            if (exists && failed.isUnconfirmed(key.key())) {
+                // Without a gate, a failed call can arrive after its rollback.
+                failed.mayBeStale(List.of(key.key()));
+                exists = false;
             }
-        });
+            if (exists || isBig(key)) {
+                found.addLast(new Found(List.of(key), exists));
+            } else {
+                together.add(key);
+            }
+        }
+        if (!together.isEmpty()) {
+            found.addLast(new Found(together, false));
+        }
     }
 
     MoveFigures figures(long left) {

@@ -1,8 +1,10 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.vertx.core.buffer.Buffer;
@@ -24,11 +26,9 @@ final class MigrateCommand {
 
     /**
      * Moves keys, all of one slot. The node is blocked for no longer than the timeout if the target does not answer.
-     *
-     * @param replace a copy that the target holds is a leftover of an earlier attempt, and is replaced
      */
-    Request of(List<Buffer> keys, boolean replace, long timeoutMillis) {
-        return request(keys, replace ? List.of("REPLACE") : List.of(), timeoutMillis);
+    Request of(List<Buffer> keys, long timeoutMillis) {
+        return request(keys, List.of(), timeoutMillis);
     }
 
     /** Copies keys, all of one slot; those that the target has stay as they are. */
@@ -71,21 +71,27 @@ final class MigrateCommand {
         if (error.contains("BUSYKEY")) {
             return MoveProblem.BUSY_KEY.say(at + " holds another copy of a key: " + error);
         }
+        if (!error.startsWith(TARGETS_ERROR) && CommandRefusal.isIn(error)) {
+            return MoveProblem.SOURCE_REFUSES.say("the node refused MIGRATE: " + error);
+        }
         if (isRefusal(error)) {
             // The answer to a login may quote it.
             return MoveProblem.TARGET_REFUSES.say(at + " does not take keys (" + code(error) + ")");
+        }
+        if (CommandRefusal.isIn(error)) {
+            return MoveProblem.TARGET_REFUSES.say(at + " does not take keys (" + error + ")");
         }
         return at + ": " + error;
     }
 
     /** Whether the connection to the target failed, so that nobody knows which keys it has received. */
     static boolean isInterruption(NodeReply reply) {
-        return reply.error().contains("IOERR");
+        return reply.error().contains("IOERR") && !reply.error().startsWith(TARGETS_ERROR);
     }
 
-    /** Whether the target has answered, be it with an error. */
-    static boolean isFromTarget(NodeReply reply) {
-        return reply.text().equals("OK") || reply.error().startsWith(TARGETS_ERROR);
+    /** Whether the gate reports that the target's copy of the key is stale. */
+    static boolean isStaleCopy(NodeReply reply) {
+        return reply.error().equals(TARGETS_ERROR + ImportGate.STALE_COPY);
     }
 
     private static boolean isRefusal(String error) {

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
@@ -13,10 +13,9 @@ import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotOrder;
-import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
-import java.util.HashSet;
+import io.vertx.core.Vertx;
 import java.util.Optional;
 
 /**
@@ -25,23 +24,23 @@ import java.util.Optional;
  */
 public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     private final NodeCommands node;
-    private final Optional<Credentials> credentials;
     private final KeyMover.Source source;
 
     /** @param watch is told when the node will be silent for long */
-    public MoveKeysHandler(NodeCommands node, NodeWatch watch, Optional<Credentials> credentials) {
-        this.source = new KeyMover.Source(node, watch, new BatchSize(), new HashSet<>());
+    public MoveKeysHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch) {
+        this.source = new KeyMover.Source(vertx, options, node, watch, new BatchSize(), new FailedBatches());
         this.node = node;
-        this.credentials = credentials;
     }
 
     @Override
     public Future<Outcome> handle(SlotOrder.MoveKeys order, Permit permit) {
-        MigrateCommand command = new MigrateCommand(order.target(), credentials);
-        return node.run(SlotCommands.count(order.slots())).compose(counts -> {
-            KeyMover mover = new KeyMover(source, command, order, permit, Holding.of(order.slots(), counts));
-            return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
-        });
+        return node.run(SlotCommands.count(order.slots()))
+                .map(counts -> new KeyMover(source, order, permit, Holding.of(order.slots(), counts)))
+                .compose(mover -> move(order, mover), Outcome::givenUp);
+    }
+
+    private Future<Outcome> move(SlotOrder.MoveKeys order, KeyMover mover) {
+        return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
     }
 
     private static Future<Outcome> failed(String problem, KeyMover mover) {
@@ -62,7 +61,7 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
             long left = replies.stream().mapToLong(reply -> reply.number()).sum();
             if (left == 0) {
                 // Some have expired, or had arrived before their batch was interrupted.
-                source.leftovers().removeIf(key -> order.slots().contains(KeySlot.of(key.getBytes())));
+                source.failed().forget(order.slots());
             }
             MoveFigures figures = mover.figures(left);
             return left > 0
