@@ -53,6 +53,17 @@ class RetireIT {
         }
     }
 
+    @Test
+    void aNodeThatCannotEraseItsFilesSaysSo() {
+        try (AgentHarness harness =
+                AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("rename-command SAVE \"\""))) {
+            harness.awaitView(0, view -> true);
+            CommandReply reply = harness.order(0, new Order.Retire());
+            assertThat(reply.result()).isEqualTo(CommandReply.Result.FAILED);
+            assertThat(reply.text()).contains("RDB file", "unknown command").doesNotContain("AOF", "functions");
+        }
+    }
+
     /** The agent's connection outlives the history in which it has last written. */
     @Test
     void aNodeDeletesCopiesInAShorterHistoryThanItsFormerOne() {

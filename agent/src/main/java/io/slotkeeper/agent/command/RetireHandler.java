@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
@@ -11,18 +11,18 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes the node out of its cluster. Data that might be the only copy stays: a primary with keys is left as it is. */
 final class RetireHandler implements OrderHandler<Order.Retire> {
-    private static final Logger LOG = LoggerFactory.getLogger(RetireHandler.class);
 
-    /** The answer to the first does not count: Redis 6.2 has no functions. */
-    private static final List<Request> ERASE =
-            List.of(NodeRequests.of("FUNCTION", "FLUSH"), NodeRequests.of("FLUSHALL"), NodeRequests.of("SAVE"));
+    private static final List<Request> ERASE = List.of(
+            NodeRequests.of("FUNCTION", "FLUSH"),
+            NodeRequests.of("FLUSHALL"),
+            NodeRequests.of("SAVE"),
+            NodeRequests.of("INFO", "memory"));
 
     private final NodeWatch node;
     private final WriteFence fence;
@@ -71,14 +71,22 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
      */
     private Future<Outcome> erase() {
         return fence.bypass(ERASE).map(replies -> {
-            replies.stream()
-                    .skip(1)
-                    .filter(NodeReply::isError)
-                    .findFirst()
-                    .ifPresent(refusal -> LOG.warn(
-                            "The node has left its cluster, but its files may still hold keys: {} Stop it and delete them before it is used again.",
-                            refusal.error()));
-            return Outcome.DONE.read();
+            List<String> left = new ArrayList<>();
+            // Redis 6.2 has no functions, and refuses the command.
+            if (replies.get(0).isError() && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
+                left.add("it keeps its functions (FUNCTION FLUSH: " + replies.get(0).error() + ")");
+            }
+            if (replies.get(1).isError()) {
+                left.add("its AOF may still hold keys (FLUSHALL: " + replies.get(1).error() + ")");
+            }
+            if (replies.get(2).isError()) {
+                left.add("its RDB file may still hold keys (SAVE: " + replies.get(2).error() + ")");
+            }
+            return left.isEmpty()
+                    ? Outcome.DONE.read()
+                    : Outcome.failed(String.join(", and ", left)
+                                    + "; stop the node and delete its data files before it is used again")
+                            .read();
         });
     }
 

@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -158,9 +159,9 @@ final class ChangeFollower {
             following.complete();
             read(answers.getBuffer(end + 1, answers.length()));
         } else if (end >= 0) {
+            String error = text.substring(0, end).strip().replaceFirst("^-", "");
             following.tryFail(SourceProblem.of(
-                    "go on with its replication stream",
-                    text.strip().split(" ", 2)[0].replaceFirst("^-", "")));
+                    "go on with its replication stream", CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
             close();
         }
     }

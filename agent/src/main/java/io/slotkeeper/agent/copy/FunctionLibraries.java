@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.core.lease.LineageNote;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
@@ -38,7 +39,7 @@ public final class FunctionLibraries {
     /** Brings them over a connection that is logged in: one library after the other, since the target refuses those that it has. Fails with any other refusal. */
     static Future<Void> bring(NodeCommands node, NetSocket target) {
         return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
-            if (libraries.isError("NOPERM")) {
+            if (CommandRefusal.isIn(libraries.error())) {
                 return requireNone(node, libraries);
             }
             RespWriter out = new RespWriter();

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveProblem;
 
 /** What a refusal of the node itself means. */
@@ -10,6 +11,6 @@ final class SourceProblem {
     /** What went wrong. What people have to decide begins with the code of a {@link MoveProblem}. */
     static String of(String what, String error) {
         String text = "the node does not " + what + ": " + NodeReply.withoutArguments(error);
-        return error.startsWith("NOPERM") ? MoveProblem.SOURCE_REFUSES.say(text) : text;
+        return CommandRefusal.isIn(error) ? MoveProblem.SOURCE_REFUSES.say(text) : text;
     }
 }

@@ -1,12 +1,13 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveProblem;
 import java.util.Set;
 
 /** What a target's refusal means. */
 final class TargetProblem {
-    private static final Set<String> REFUSALS = Set.of("NOAUTH", "WRONGPASS", "NOPERM");
+    private static final Set<String> LOGIN_ERRORS = Set.of("NOAUTH", "WRONGPASS");
 
     private TargetProblem() {}
 
@@ -17,9 +18,12 @@ final class TargetProblem {
         if (code.equals("OOM")) {
             return MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has no memory for more keys");
         }
-        if (REFUSALS.contains(code)) {
+        if (LOGIN_ERRORS.contains(code)) {
             // The answer to a login may quote it.
             return MoveProblem.TARGET_REFUSES.say("the target does not take keys (" + code + ")");
+        }
+        if (CommandRefusal.isIn(error)) {
+            return MoveProblem.TARGET_REFUSES.say("the target does not take keys (" + error + ")");
         }
         if (error.contains("invalid bulk length")) {
             return MoveProblem.TARGET_REFUSES.say(

@@ -73,6 +73,7 @@ final class KeyDeletion {
         List<Request> together = new ArrayList<>();
         slots.forEach(names -> together.addAll(unlinking(names)));
         return node.run(together).compose(replies -> {
+            KeyLister.requireAllowed(replies);
             List<Request> singly = new ArrayList<>();
             for (int i = 0; i < slots.size(); i++) {
                 if (replies.get(2 * i + 1).isError()) {

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
@@ -30,6 +31,7 @@ final class KeyLister {
     record Holding(int slot, long keys) {
         /** Those that hold any, by the answers to {@link SlotCommands#count}. */
         static List<Holding> of(SlotSet slots, List<NodeReply> counts) {
+            requireAllowed(counts);
             int[] all = slots.stream().toArray();
             return IntStream.range(0, all.length)
                     .mapToObj(i -> new Holding(all[i], counts.get(i).number()))
@@ -43,6 +45,15 @@ final class KeyLister {
         this.node = node;
         this.left = new ArrayDeque<>(slots);
         this.mostKeys = mostKeys;
+    }
+
+    /** Throws if the server has disabled or denied a command. That reply must not pass for "no keys". */
+    static void requireAllowed(List<NodeReply> replies) {
+        for (NodeReply reply : replies) {
+            if (CommandRefusal.isIn(reply.error())) {
+                throw new IllegalStateException("the node refused: " + reply.error());
+            }
+        }
     }
 
     /** Only between two steps. */
@@ -66,6 +77,7 @@ final class KeyLister {
     }
 
     private List<List<NodeReply>> listed(List<Holding> asked, List<NodeReply> replies) {
+        requireAllowed(replies);
         List<List<NodeReply>> slots = new ArrayList<>();
         int longest = 1;
         for (int i = 0; i < asked.size(); i++) {

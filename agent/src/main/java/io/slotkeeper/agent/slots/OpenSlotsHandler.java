@@ -39,11 +39,13 @@ public final class OpenSlotsHandler {
 
     private final NodeWatch node;
     private final NodeCommands marks;
+    private final TraitsReader traits;
 
     /** @param marks another connection to the same node, for what takes long */
     public OpenSlotsHandler(NodeWatch node, NodeCommands marks) {
         this.node = node;
         this.marks = marks;
+        this.traits = new TraitsReader(node);
     }
 
     /** One slot that is to be closed. */
@@ -53,7 +55,16 @@ public final class OpenSlotsHandler {
         return new ServingNode(node)
                 .run(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
                 .compose(about -> count(order.slots()).compose(counts -> OtherDatabases.count(node, order.slots())
-                        .map(others -> counted(counts, others, about))));
+                        .map(others -> counted(counts, others, about))))
+                .compose(counted -> order.slots().isEmpty() ? withTraits(counted) : Future.succeededFuture(counted));
+    }
+
+    private Future<Outcome> withTraits(Outcome counted) {
+        return traits.read().map(read -> {
+            Map<String, Long> figures = new TreeMap<>(counted.figures());
+            figures.putAll(read.toMap());
+            return counted.with(figures);
+        });
     }
 
     private Future<List<NodeReply>> count(SlotSet slots) {

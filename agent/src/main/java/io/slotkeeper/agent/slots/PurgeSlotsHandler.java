@@ -70,7 +70,8 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         long until = System.nanoTime() + order.maxMillis() * 1_000_000;
         return node.run(NodeRequests.of("CLIENT", "LIST", "TYPE", "normal"))
                 .compose(clients -> endCopies(clients.text(), order.slots()))
-                .compose(ended -> look(order, permit, until));
+                .compose(ended -> look(order, permit, until))
+                .recover(Outcome::givenUp);
     }
 
     /** Nothing may be left, whatever was counted before. Where keys are hidden, a count says nothing unless the slots could be marked. */

@@ -6,6 +6,7 @@ import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.core.operation.Shortfall;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jline.utils.Signals;
@@ -40,7 +41,7 @@ final class OperationFollower {
      *
      * @param known the operation as a coordinator has answered it
      * @return the operation at its end
-     * @throws CommandFailure if it is aborted or paused, if nobody tells how it is, or at Ctrl-C
+     * @throws CommandFailure if it is aborted, paused or incomplete, if nobody tells how it is, or at Ctrl-C
      */
     String follow(String known) {
         JsonNode operation = Json.parse(known);
@@ -68,15 +69,17 @@ final class OperationFollower {
             JsonNode operation = Json.parse(now);
             progress.show(operation);
             String state = Json.text(operation.path("state"));
-            if (state.equals("done")) {
+            boolean failed = Shortfall.isFailure(Json.text(operation.path("code")));
+            if (state.equals("done") && !failed) {
                 return now;
             }
-            if (state.equals("aborted") || state.equals("paused")) {
+            if (state.equals("done") || state.equals("aborted") || state.equals("paused")) {
                 progress.close();
                 output.show(terminal, now, OperationView::print);
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "Operation " + id + " is " + state + ": " + Json.text(operation.path("reason")));
+                        "Operation " + id + " is " + OperationView.state(operation) + ": "
+                                + Json.text(operation.path("reason")));
             }
             ClientCommand.pause("Interrupted.");
         }

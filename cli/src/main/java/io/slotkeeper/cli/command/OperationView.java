@@ -8,6 +8,7 @@ import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.core.operation.Shortfall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,11 +31,13 @@ final class OperationView {
         }
         ObjectNode first = (ObjectNode) Json.parse(plans.get(0));
         ArrayNode moves = first.putArray("moves");
+        ArrayNode problems = first.putArray("problems");
         List<String> texts = new ArrayList<>();
         for (String plan : plans) {
             JsonNode each = Json.parse(plan);
             texts.add(Json.text(each.path("text")).replaceFirst("\\.$", ""));
             each.path("moves").forEach(moves::add);
+            each.path("problems").forEach(problems::add);
         }
         first.put("text", String.join(", ", texts) + ".");
         return first.toString();
@@ -55,8 +58,18 @@ final class OperationView {
                 .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
     }
 
-    private static void printState(Terminal terminal, JsonNode operation) {
+    /** The state, with the reason code if the operation is done but has left something undone. */
+    static String state(JsonNode operation) {
         String state = Json.text(operation.path("state"));
+        String code = Json.text(operation.path("code"));
+        if (!state.equals("done") || !Shortfall.isShortfall(code)) {
+            return state;
+        }
+        return (Shortfall.isFailure(code) ? "incomplete" : state) + " (" + code + ")";
+    }
+
+    private static void printState(Terminal terminal, JsonNode operation) {
+        String state = state(operation);
         String waitingFor = sentence(operation.path("waitingFor"));
         // Both say why it is not its turn, and the former says more.
         String reason = state.equals("queued") && !waitingFor.isEmpty() ? "" : Json.text(operation.path("reason"));
@@ -151,7 +164,7 @@ final class OperationView {
                 .forEach(operation -> table.row(
                         Cell.of(Json.text(operation.path("id"))),
                         Cell.of(Json.text(operation.path("kind"))),
-                        Cell.of(Json.text(operation.path("state")), style(Json.text(operation.path("state")))),
+                        Cell.of(state(operation), style(state(operation))),
                         Cell.of(Json.text(operation.path("progress").path("slots"))),
                         Cell.of(Json.text(operation.path("progress").path("slotsDone"))),
                         Cell.of(Json.text(operation.path("progress").path("keys"))),
@@ -163,8 +176,8 @@ final class OperationView {
     private static Style style(String state) {
         return switch (state) {
             case "done" -> Style.GOOD;
-            case "paused", "aborting", "aborted", "queued" -> Style.WARNING;
-            default -> Style.PLAIN;
+            case "running" -> Style.PLAIN;
+            default -> Style.WARNING;
         };
     }
 }

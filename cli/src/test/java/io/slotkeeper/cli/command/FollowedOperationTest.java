@@ -90,6 +90,25 @@ class FollowedOperationTest {
     }
 
     @Test
+    void anOperationThatLeavesWorkToTheOperatorFails() throws IOException {
+        CommandRun run = run("remove-replica a1", RUNNING, done("NODE_NOT_RETIRED", "a1 holds 5000 keys."));
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED.code());
+        assertThat(run.err()).contains("Operation 4 is incomplete (NODE_NOT_RETIRED): a1 holds 5000 keys.");
+    }
+
+    @Test
+    void slotsThatWereSkippedByRequestAreNamed() throws IOException {
+        CommandRun run = run("rebalance", RUNNING, done("SLOTS_SKIPPED", "1 slot was skipped."));
+        assertThat(run.code()).isZero();
+        assertThat(run.out()).contains("Operation 4 is done (SLOTS_SKIPPED)", "1 slot was skipped.");
+    }
+
+    private static Answer done(String code, String reason) {
+        String body = answer("\"2026-11-25T10:00:00Z\"", "done", reason).body();
+        return new Answer(200, "{\"code\":\"" + code + "\"," + body.substring(1));
+    }
+
+    @Test
     void nothingToDoIsNoFailure() throws IOException {
         CommandRun run = run("rebalance", NOTHING);
         assertThat(run.code()).isZero();

@@ -170,6 +170,9 @@ class MigrationIT {
                 Await.asserted(
                         WITHIN, () -> assertThat(target.get("deleted" + tag)).isPresent());
                 Await.asserted(WITHIN, () -> target.command("DEL", "deleted" + tag));
+                Await.asserted(WITHIN, () -> assertThat(
+                                operation(cluster, id).path("code").asText())
+                        .isEqualTo("SOURCE_REFUSES"));
                 Victim.SOURCE_AGENT.kill(cluster, pair);
                 Victim.LEADER.kill(cluster, pair);
             } finally {
@@ -177,6 +180,8 @@ class MigrationIT {
             }
             cluster.restartCoordinator();
             cluster.heal();
+            CommandResult resumed = cluster.cli("operations", Long.toString(id), "--resume");
+            assertThat(resumed.code()).as(resumed.toString()).isZero();
             awaitDone(cluster, id);
         }
         try (RedisProbe owner = cluster.probe(cluster.primary(pair.to()))) {

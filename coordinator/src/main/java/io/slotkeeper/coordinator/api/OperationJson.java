@@ -121,6 +121,10 @@ final class OperationJson {
                 .put("code", MoveProblem.TARGET_OUT_OF_MEMORY.name())
                 .put("shard", shard)
                 .put("text", text));
+        planned.obstacles().forEach(obstacle -> problems.addObject()
+                .put("code", obstacle.code())
+                .put("shard", obstacle.shard())
+                .put("text", obstacle.text()));
         return json;
     }
 

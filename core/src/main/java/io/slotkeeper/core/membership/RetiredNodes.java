@@ -107,13 +107,13 @@ public final class RetiredNodes {
                         Effect.Note.Level.WARNING,
                         "",
                         "NODE_NOT_RETIRED",
-                        subject + " but is left as it is: " + outcome.text() + ".");
+                        subject + " but was not emptied: " + outcome.text() + ".");
             }
         });
     }
 
     /** A primary's keys may be the only ones of their kind: it stays as it is until people have looked at them. */
-    static boolean keepsItsKeys(NodeSight sight) {
+    public static boolean keepsItsKeys(NodeSight sight) {
         return sight.isUpAs(NodeRole.PRIMARY)
                 && sight.view()
                         .filter(view -> view.slots().isEmpty() && view.keys() > 0)

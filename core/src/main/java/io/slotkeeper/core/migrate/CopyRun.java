@@ -252,7 +252,6 @@ final class CopyRun extends WindowRun {
                 bytes = figures.bytes();
                 then.accept(result);
             } else {
-                met = MoveProblem.of(result.text()).map(problem -> new Met(problem, result.text()));
                 restart();
                 if (met.isPresent()) {
                     retryAfter(PROBLEM_MILLIS);

@@ -8,6 +8,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationReplanned;
@@ -74,15 +75,30 @@ final class Lifecycle {
             goOnRemoving(operation);
         } else if (leaving.isPresent()) {
             removeUnlessChanging(leaving.get(), code);
-        } else if (state == OperationState.ABORTED
-                || (addedServes(operation) && port.awaited(operation).isEmpty())) {
+        } else if (state == OperationState.ABORTED) {
             // Why it was aborted must still be there when it has ended.
-            change(
-                    operation,
-                    state,
-                    code,
-                    state == OperationState.ABORTED ? operation.status().text() + stays(operation) : "");
+            change(operation, state, code, operation.status().text() + stays(operation));
+        } else if (addedServes(operation)) {
+            port.outcome(operation)
+                    .map(status -> withSkipped(operation, status))
+                    .ifPresent(status -> change(operation, state, status.code(), status.text()));
         }
+    }
+
+    private static OperationStatus withSkipped(Operation operation, OperationStatus status) {
+        int skipped = operation.journal().progress().slotsSkipped();
+        return skipped == 0 || !status.equals(OperationStatus.COMPLETE)
+                ? status
+                : Shortfall.SLOTS_SKIPPED.status(
+                        skipped + (skipped == 1 ? " slot was" : " slots were") + " skipped because of big keys.");
+    }
+
+    /** Aborts an operation whose new nodes cannot join. Returns whether it does. */
+    boolean abortIfJoinFailed(Operation operation) {
+        Optional<String> failure = port.joinFailure(operation)
+                .filter(why -> port.lastCopy(operation.plan().nodes()).isEmpty());
+        failure.ifPresent(why -> change(operation, OperationState.ABORTING, "NODE_NOT_JOINED", why));
+        return failure.isPresent();
     }
 
     /** An abort takes back no slot that has moved, and no shard that serves. */

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
@@ -63,6 +62,7 @@ final class MigrateRun extends WindowRun {
     private static final int DRAINED = 5;
     private static final int ENTRUSTING = 6;
 
+    private final Preflight preflight = new Preflight(this);
     private final AtomicTrials trials;
     private final boolean inherited;
     private final long bigKeyBytes;
@@ -122,6 +122,7 @@ final class MigrateRun extends WindowRun {
     @Override
     void restart() {
         super.restart();
+        preflight.restart();
         budget.leave(window().number());
     }
 
@@ -144,7 +145,7 @@ final class MigrateRun extends WindowRun {
             return;
         }
         switch (step) {
-            case LOOKING -> lookAtSource(from);
+            case LOOKING -> lookAtSource(from, to);
             case COUNTING -> count(from, to);
             case MARKING_TARGET -> {
                 if (!isGivingAway(to)) {
@@ -164,7 +165,9 @@ final class MigrateRun extends WindowRun {
                 }
             }
             case MOVING -> {
-                if (mayMove) {
+                if (mayMove && !preflight.isPassed()) {
+                    preflight.checkKeyByKey(from, to);
+                } else if (mayMove) {
                     moveKeys(from, to);
                 }
             }
@@ -173,8 +176,10 @@ final class MigrateRun extends WindowRun {
     }
 
     /** What the source's last heartbeat said of its open slots may be older than what another leader ordered. */
-    private void lookAtSource(Shard from) {
-        if (serves(from)) {
+    private void lookAtSource(Shard from, Shard to) {
+        if (!preflight.isPassed() && !mayHaveBegun(from)) {
+            preflight.checkWholeSlots(from, to, trials.mayTry() && !budget.isThrottled());
+        } else if (serves(from)) {
             look(from, () -> step = COUNTING);
         }
     }
@@ -202,9 +207,10 @@ final class MigrateRun extends WindowRun {
                 return;
             }
             boolean empty = result.figures().getOrDefault(SlotOrder.CountKeys.KEYS, 1L) == 0;
-            if (empty && !targetNeeded && !sendsClientsAway(from.primary()) && !port.wasBegunByHand(window().move())) {
-                boolean atomic = result.figures().getOrDefault(SlotOrder.CountKeys.ATOMIC, 0L) == 1;
-                if (atomic && trials.mayTry() && !budget.isThrottled() && hasReplicaInTime(to)) {
+            if (empty && !mayHaveBegun(from) && !preflight.isPassed()) {
+                step = LOOKING;
+            } else if (empty && !mayHaveBegun(from)) {
+                if (MoveChecks.isAtomic(result) && trials.mayTry() && !budget.isThrottled() && hasReplicaInTime(to)) {
                     step = ENTRUSTING;
                 } else {
                     port.propose(new WindowCopying(operation(), window().number()));
@@ -238,10 +244,13 @@ final class MigrateRun extends WindowRun {
         return tooLarge;
     }
 
-    private boolean sendsClientsAway(Node node) {
-        return port.openSlots(node).stream()
-                .filter(open -> open.direction() == OpenSlotGroup.Direction.MIGRATING)
-                .anyMatch(open -> window().move().slots().intersects(open.slots()));
+    /** Then the slots are marked before anything else is checked: keys on the target must stay reachable. */
+    private boolean mayHaveBegun(Shard from) {
+        return targetNeeded
+                || port.wasBegunByHand(window().move())
+                || port.openSlots(from.primary()).stream()
+                        .filter(open -> open.direction() == OpenSlotGroup.Direction.MIGRATING)
+                        .anyMatch(open -> window().move().slots().intersects(open.slots()));
     }
 
     private void close(Shard from, Shard to) {
@@ -362,7 +371,7 @@ final class MigrateRun extends WindowRun {
                 step = window().state() == MoveWindow.State.OPEN ? DRAINED : step;
                 trouble = "";
             } else if (!result.done()) {
-                met = MoveProblem.of(result.text()).map(problem -> new Met(problem, result.text()));
+                met = Met.of(from.primary(), true, result.text());
                 retrySoon(from.primary().address() + ": " + result.text());
                 if (same && met.isEmpty() && window().state() == MoveWindow.State.OPEN) {
                     // A node that forgets the other one, if only for a moment, drops its marks.

@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -91,8 +92,11 @@ public interface MigrationPort {
     /** A shard is getting another primary, or a decision about that is under way: its nodes are left alone. */
     boolean isChanging(String shard);
 
-    /** What nodes have yet to do before an operation without open work has ended, one clause; empty when nothing. */
-    Optional<String> awaited(Operation operation);
+    /** The final status of an operation without open work; empty while nodes have yet to join or leave. May send commands to them. */
+    Optional<OperationStatus> outcome(Operation operation);
+
+    /** Why the new nodes of an operation cannot join, one sentence; empty as long as they may. */
+    Optional<String> joinFailure(Operation operation);
 
     /** Why one of these nodes may not leave its shard now; empty when all may. */
     Optional<String> lastCopy(List<Node> leaving);
@@ -100,7 +104,7 @@ public interface MigrationPort {
     /** Warns people of something that no record says; it stands in the history. */
     void warn(String shard, String code, String text);
 
-    /** Sends an order on behalf of a shard; the result comes exactly once unless the leadership is lost before. */
+    /** Sends an order on behalf of a shard, which need not be in the map; the result comes exactly once unless the leadership is lost before. */
     void order(Node node, String shard, Order order, long timeoutMillis, Consumer<Result> then);
 
     /** Proposes a record, unless one about the same subject is under way. */

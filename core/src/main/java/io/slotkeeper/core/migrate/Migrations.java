@@ -12,8 +12,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopies;
-import io.slotkeeper.core.membership.NodesAwaited;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -39,19 +39,20 @@ public final class Migrations implements MigrationPort {
 
     private final LoopContext context;
     private final Leases leases;
-    private final NodesAwaited awaited;
+    private final MembershipOutcome membership;
     private final Migrator migrator;
 
     public Migrations(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
-        this.awaited = new NodesAwaited(context);
+        this.membership = new MembershipOutcome(context, this);
         this.migrator = new Migrator(this, context.options().migration());
         context.follow(migrator);
     }
 
     public void attend() {
         if (context.state().initialized()) {
+            context.state().operations().current().ifPresent(membership::observe);
             migrator.attend();
         }
     }
@@ -228,10 +229,10 @@ public final class Migrations implements MigrationPort {
             then.accept(new Result(false, "its agent has just started", Map.of()));
             return;
         }
-        Shard owner = context.state().map().shard(shard).orElseThrow();
-        long epoch = context.state().nextElectionEpoch(owner);
+        Optional<Shard> owner = context.state().map().shard(shard);
+        long epoch = owner.map(context.state()::nextElectionEpoch).orElse(0L);
         long deadline = context.onAgentClock(node, context.now().nanosAfter(timeoutMillis));
-        context.send(node, shard, epoch, order, deadline, timeoutMillis, outcome -> {
+        context.send(node, owner.map(Shard::id).orElse(""), epoch, order, deadline, timeoutMillis, outcome -> {
             then.accept(new Result(outcome.done(), outcome.text(), outcome.figures()));
             attend();
         });
@@ -253,8 +254,13 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
-    public Optional<String> awaited(Operation operation) {
-        return awaited.of(operation);
+    public Optional<OperationStatus> outcome(Operation operation) {
+        return membership.outcome(operation);
+    }
+
+    @Override
+    public Optional<String> joinFailure(Operation operation) {
+        return membership.joinFailure(operation);
     }
 
     @Override

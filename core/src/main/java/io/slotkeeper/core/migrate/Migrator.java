@@ -115,6 +115,9 @@ public final class Migrator implements MovesUnderWay {
                     lifecycle.planAnew(operation);
                     return;
                 }
+                if (lifecycle.abortIfJoinFailed(operation)) {
+                    return;
+                }
                 opener.openMore(operation);
                 lifecycle.endWhenFinished(operation, OperationState.DONE, "OPERATION_DONE");
             }

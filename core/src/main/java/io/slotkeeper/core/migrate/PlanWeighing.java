@@ -3,16 +3,22 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.MoveObstacle;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ScanFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds out what the slots of a plan hold, before anybody moves them. Belongs to one control loop. */
 public final class PlanWeighing {
@@ -30,60 +36,68 @@ public final class PlanWeighing {
      *
      * @param held what the slots hold; empty where nobody said so in time
      * @param memoryLeft bytes that the shard can take in to which they would move; empty where it has no limit, or nobody said so
+     * @param obstacles what else would stop the operation, each with a whole sentence
      */
-    public record Weights(List<Optional<ScanFigures>> held, List<OptionalLong> memoryLeft) {
+    public record Weights(
+            List<Optional<ScanFigures>> held, List<OptionalLong> memoryLeft, List<MoveObstacle> obstacles) {
         public Weights {
             held = List.copyOf(held);
             memoryLeft = List.copyOf(memoryLeft);
+            obstacles = List.copyOf(obstacles);
         }
     }
 
     /**
      * Asks all shards that would give slots away, and all that would take them, at once.
      *
-     * @param bigKeyBytes a key that takes more memory is big
+     * @param mayBeAtomic servers that can move slots by themselves would do so
      * @param then hears, exactly once unless the leadership is lost before, what was found out
      */
-    public void weigh(List<SlotMove> moves, long bigKeyBytes, Consumer<Weights> then) {
+    public void weigh(OperationPlan plan, MoveSettings settings, boolean mayBeAtomic, Consumer<Weights> then) {
+        List<SlotMove> moves = plan.moves();
+        List<String> shards = moves.stream()
+                .flatMap(move -> Stream.of(move.from(), move.to()))
+                .distinct()
+                .toList();
         List<Optional<ScanFigures>> held = new ArrayList<>(Collections.nCopies(moves.size(), Optional.empty()));
-        List<OptionalLong> memoryLeft = new ArrayList<>(Collections.nCopies(moves.size(), OptionalLong.empty()));
-        if (moves.isEmpty()) {
-            then.accept(new Weights(held, memoryLeft));
-            return;
-        }
-        int[] missing = {2 * moves.size()};
+        Map<String, MigrationPort.Result> reports = new HashMap<>();
+        int[] missing = {moves.size() + shards.size() + 1};
         Runnable answered = () -> {
             if (--missing[0] == 0) {
-                then.accept(new Weights(held, memoryLeft));
+                then.accept(new Weights(
+                        held,
+                        moves.stream()
+                                .map(move -> memoryLeft(reports.get(move.to())))
+                                .toList(),
+                        new DryRunChecks(port, settings, mayBeAtomic, reports).obstacles(moves, held)));
             }
         };
         for (int i = 0; i < moves.size(); i++) {
             int index = i;
-            weigh(moves.get(i), bigKeyBytes, figures -> {
+            weigh(moves.get(i), settings.bigKeyBytes(), figures -> {
                 held.set(index, figures);
                 answered.run();
             });
-            askForMemory(moves.get(i), left -> {
-                memoryLeft.set(index, left);
-                answered.run();
-            });
         }
+        shards.forEach(shard -> askPrimary(plan, shard, report -> {
+            reports.put(shard, report);
+            answered.run();
+        }));
+        answered.run();
     }
 
-    /** A shard that is yet to be formed has all of its memory. */
-    private void askForMemory(SlotMove move, Consumer<OptionalLong> then) {
-        Optional<Shard> target = port.state().map().shard(move.to()).filter(shard -> port.isUp(shard.primary()));
-        if (target.isEmpty()) {
-            then.accept(OptionalLong.empty());
-            return;
-        }
-        Order order = new SlotOrder.CountKeys(SlotSet.empty());
-        port.order(
-                target.get().primary(),
-                target.get().id(),
-                order,
-                LASTS_MILLIS,
-                result -> then.accept(memoryLeft(result)));
+    /** Also the future primary of a shard that the plan adds. */
+    private void askPrimary(OperationPlan plan, String id, Consumer<MigrationPort.Result> then) {
+        port.state()
+                .map()
+                .shard(id)
+                .or(() -> plan.added().filter(added -> added.id().equals(id)))
+                .map(Shard::primary)
+                .filter(port::isUp)
+                .ifPresentOrElse(
+                        primary ->
+                                port.order(primary, id, new SlotOrder.CountKeys(SlotSet.empty()), LASTS_MILLIS, then),
+                        () -> then.accept(new MigrationPort.Result(false, "it has no primary that answers", Map.of())));
     }
 
     /** What a node said that counted keys. */

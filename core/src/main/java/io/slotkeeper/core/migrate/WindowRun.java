@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.Order;
@@ -51,7 +52,16 @@ abstract class WindowRun {
     private final Announcement announcement = new Announcement(this);
 
     /** A problem, and how the agent put it. */
-    record Met(MoveProblem problem, String text) {}
+    record Met(MoveProblem problem, String text) {
+        /** The problem in an agent's failure; empty if a retry may succeed. */
+        static Optional<Met> of(Node node, boolean isSource, String failure) {
+            return MoveProblem.of(failure)
+                    .map(problem -> new Met(problem, failure))
+                    .or(() -> Optional.of(isSource ? MoveProblem.SOURCE_REFUSES : MoveProblem.TARGET_REFUSES)
+                            .filter(problem -> CommandRefusal.isIn(failure))
+                            .map(problem -> new Met(problem, problem.say(node.label() + ": " + failure))));
+        }
+    }
 
     WindowRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
         this.port = port;
@@ -329,6 +339,7 @@ abstract class WindowRun {
             ordering = false;
             if (!result.done()) {
                 retrySoon(node.address() + ": " + result.text());
+                met = Met.of(node, node.id().equals(from), result.text());
             } else {
                 trouble = "";
             }

@@ -10,6 +10,9 @@ import java.util.Objects;
  * @param text the reason in one sentence, empty when there is nothing to say
  */
 public record OperationStatus(OperationState state, String code, String text) {
+    /** The operation has done all that it was to do. */
+    public static final OperationStatus COMPLETE = new OperationStatus(OperationState.DONE, "OPERATION_DONE", "");
+
     public OperationStatus {
         Objects.requireNonNull(state);
         Objects.requireNonNull(code);

@@ -8,8 +8,9 @@ public enum MoveProblem {
     TARGET_OUT_OF_MEMORY("free memory on the target, or raise its maxmemory, then resume or abort the operation"),
     BUSY_KEY("delete the copy that is wrong, then resume the operation"),
     TARGET_REFUSES("look at the reason, then resume the operation"),
-    SOURCE_REFUSES("give the agents' user that right, then resume the operation"),
+    SOURCE_REFUSES("enable that command or grant it to the agents' user, then resume the operation"),
     OTHER_DATABASES("move or delete these keys, then resume the operation"),
+    INDEXES_MISSING("create them on the target's primary with FT.CREATE, then resume the operation"),
     MOVED_BY_HAND("end that with redis-cli --cluster fix, then resume the operation"),
     KEYS_CHANGE_TOO_FAST("resume the operation when less is written, or abort it"),
     KEY_TOO_LARGE("raise that limit for the move, then resume the operation");

@@ -3,6 +3,7 @@ package io.slotkeeper.core.request;
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
+import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.ScanFigures;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ public final class OperationCodec {
     private static final int REFUSED = 3;
     /** Among the figures of a move. */
     private static final String MEMORY_LEFT = "memoryLeft";
+
+    /** Prefix of an obstacle among the figures of the first move, where earlier releases ignore it. The value is its position. */
+    private static final String OBSTACLE = "obstacle\n";
 
     private OperationCodec() {}
 
@@ -53,6 +57,11 @@ public final class OperationCodec {
             }
             weights.add(figures);
         }
+        for (int i = 0; i < planned.obstacles().size(); i++) {
+            MoveObstacle obstacle = planned.obstacles().get(i);
+            String name = OBSTACLE + String.join("\n", obstacle.code(), obstacle.shard(), obstacle.text());
+            weights.get(0).put(name, (long) i);
+        }
         out.putList(weights, BinaryOutput::putNumbers);
     }
 
@@ -62,7 +71,7 @@ public final class OperationCodec {
         return new OperationResult.Planned(
                 plan,
                 weights.stream()
-                        .map(figures -> figures.isEmpty()
+                        .map(figures -> figures.keySet().stream().allMatch(name -> name.startsWith(OBSTACLE))
                                 ? Optional.<ScanFigures>empty()
                                 : Optional.of(ScanFigures.of(figures)))
                         .toList(),
@@ -70,7 +79,18 @@ public final class OperationCodec {
                         .map(figures -> figures.containsKey(MEMORY_LEFT)
                                 ? OptionalLong.of(figures.get(MEMORY_LEFT))
                                 : OptionalLong.empty())
-                        .toList());
+                        .toList(),
+                obstacles(weights));
+    }
+
+    private static List<MoveObstacle> obstacles(List<Map<String, Long>> weights) {
+        return weights.stream()
+                .flatMap(figures -> figures.entrySet().stream())
+                .filter(figure -> figure.getKey().startsWith(OBSTACLE))
+                .sorted(Map.Entry.comparingByValue())
+                .map(figure -> figure.getKey().substring(OBSTACLE.length()).split("\n", 3))
+                .map(parts -> new MoveObstacle(parts[0], parts[1], parts[2]))
+                .toList();
     }
 
     public static byte[] encode(OperationResult result) {

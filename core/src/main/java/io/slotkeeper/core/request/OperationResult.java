@@ -1,5 +1,6 @@
 package io.slotkeeper.core.request;
 
+import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.ScanFigures;
@@ -25,13 +26,24 @@ public sealed interface OperationResult extends Result
      *
      * @param weights what the slots of each of the plan's moves hold now; empty where no node said so in time
      * @param memoryLeft bytes that the target of each move can take in; empty where it has no limit, or did not say so in time
+     * @param obstacles what would stop the operation, apart from a lack of memory
      */
-    record Planned(OperationPlan plan, List<Optional<ScanFigures>> weights, List<OptionalLong> memoryLeft)
+    record Planned(
+            OperationPlan plan,
+            List<Optional<ScanFigures>> weights,
+            List<OptionalLong> memoryLeft,
+            List<MoveObstacle> obstacles)
             implements OperationResult {
         public Planned {
             Objects.requireNonNull(plan);
             weights = List.copyOf(weights);
             memoryLeft = List.copyOf(memoryLeft);
+            obstacles = List.copyOf(obstacles);
+        }
+
+        /** Without obstacles. */
+        public Planned(OperationPlan plan, List<Optional<ScanFigures>> weights, List<OptionalLong> memoryLeft) {
+            this(plan, weights, memoryLeft, List.of());
         }
 
         /** The shards that would get more than they have room for, each with a sentence. */

@@ -90,10 +90,13 @@ public final class OperationRequests {
         }
         if (start.dryRun()) {
             scales.weigh(
-                    plan.moves(),
-                    start.settings().bigKeyBytes(),
+                    plan,
+                    start.settings(),
+                    context.options().migration().atomic(),
                     weights -> context.emit(new Effect.Answer(
-                            requestId, new OperationResult.Planned(plan, weights.held(), weights.memoryLeft()))));
+                            requestId,
+                            new OperationResult.Planned(
+                                    plan, weights.held(), weights.memoryLeft(), weights.obstacles()))));
         } else if (plan.isEmpty() && !mayChange(plan)) {
             context.refuse(
                     requestId,

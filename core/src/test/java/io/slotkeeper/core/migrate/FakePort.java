@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -211,7 +212,12 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public Optional<String> awaited(Operation operation) {
+    public Optional<OperationStatus> outcome(Operation operation) {
+        return Optional.of(OperationStatus.COMPLETE);
+    }
+
+    @Override
+    public Optional<String> joinFailure(Operation operation) {
         return Optional.empty();
     }
 

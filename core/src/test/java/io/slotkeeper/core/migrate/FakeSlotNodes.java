@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ScanFigures;
@@ -53,6 +54,9 @@ class FakeSlotNodes {
 
     /** What every node says of its history. */
     Optional<HistoryFork> fork = Optional.empty();
+
+    /** What nodes report about themselves, where it is anything special. */
+    final Map<NodeId, MigrationTraits> traits = new HashMap<>();
 
     final Map<NodeId, FakeSlots> nodes = new HashMap<>();
 
@@ -123,6 +127,7 @@ class FakeSlotNodes {
             Map<String, Long> figures = new TreeMap<>();
             figures.put(SlotOrder.CountKeys.KEYS, begunByHand ? 1 : keys);
             figures.put(SlotOrder.CountKeys.ATOMIC, atomic ? 1L : 0L);
+            Optional.ofNullable(traits.get(id)).ifPresent(own -> figures.putAll(own.toMap()));
             fork.ifPresent(last -> figures.putAll(last.toMap()));
             memoryLeft.ifPresent(bytes -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, bytes));
             return new Result(true, "", figures);

@@ -152,7 +152,8 @@ class MembershipScenarioTest {
         assertThat(hoarder.node().keys()).isEqualTo(100_000);
         assertThat(cluster.log().state().history())
                 .filteredOn(entry -> entry.code().equals("NODE_NOT_RETIRED"))
-                .hasSize(1);
+                .as("one warning, and the result of the operation")
+                .hasSize(2);
     }
 
     @Test

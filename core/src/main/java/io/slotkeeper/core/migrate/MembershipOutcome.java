@@ -1,0 +1,179 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.NodesAwaited;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.Shortfall;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides how an operation ends that adds or removes nodes, and bounds its waits. Its timers start again with each leader.
+ *
+ * <pre>
+ * a removed node is not emptied                        done, NODE_NOT_RETIRED: at once if it refuses, else after 30 s
+ * the others do not meet, forget or agree              done, NODES_DISAGREE: after 30 s, or 65 s if nodes were added
+ * a removed node is down                               done, NODE_UNREACHABLE
+ * a new node is up but does not join for 65 s          aborted, NODE_NOT_JOINED
+ * a new node is down, or in its full sync              waits without a limit
+ * </pre>
+ */
+final class MembershipOutcome {
+    private static final long REMOVAL_MILLIS = 30_000;
+
+    /** Servers refuse a node for a minute after they have forgotten it. */
+    private static final long JOIN_MILLIS = 65_000;
+
+    private final ClusterModel cluster;
+    private final MigrationPort port;
+    private final NodesAwaited awaited;
+
+    /** The operation and state that the fields below belong to. */
+    private long current;
+
+    private boolean running;
+    private RemovalCheck removals;
+    private List<Node> ofRemovedShard = List.of();
+    private long waitingSinceNanos;
+    private long stuckSinceNanos;
+
+    MembershipOutcome(ClusterModel cluster, MigrationPort port) {
+        this.cluster = cluster;
+        this.port = port;
+        this.awaited = new NodesAwaited(cluster);
+        this.removals = new RemovalCheck(cluster, port);
+    }
+
+    /** Keeps the timers; call it before any question. */
+    void observe(Operation operation) {
+        long now = cluster.now().nanos();
+        if (operation.id() != current) {
+            current = operation.id();
+            running = false;
+            removals = new RemovalCheck(cluster, port);
+            ofRemovedShard = List.of();
+        }
+        Optional<Shard> leaving = cluster.state()
+                .map()
+                .shard(operation.plan().shard())
+                .filter(shard -> operation.plan().kind() == OperationKind.REMOVE_SHARD);
+        leaving.ifPresent(shard -> ofRemovedShard = shard.nodes().toList());
+        if (!running || leaving.isPresent() || !operation.journal().isFinished() || isJoining(operation)) {
+            waitingSinceNanos = now;
+        }
+        if (!running || stuckNode(operation).isEmpty()) {
+            stuckSinceNanos = now;
+        }
+        running = operation.state() == OperationState.RUNNING;
+    }
+
+    /** The final status of an operation that has no slots left to move; empty while it has to wait. */
+    Optional<OperationStatus> outcome(Operation operation) {
+        List<Node> removed = removed(operation);
+        removals.ask(removed);
+        Optional<String> waiting = awaited.of(operation);
+        boolean pending = removed.stream().anyMatch(removals::isPending);
+        boolean failed = removed.stream().anyMatch(removals::hasFailed);
+        boolean adds = !newNodes(operation).isEmpty();
+        boolean overdue = cluster.now().millisSince(waitingSinceNanos) >= (adds ? JOIN_MILLIS : REMOVAL_MILLIS);
+        if (!overdue && (pending || (waiting.isPresent() && !failed))) {
+            return Optional.empty();
+        }
+        List<String> notEmptied = removals.notEmptied(removed);
+        List<String> sentences = new ArrayList<>(notEmptied);
+        waiting.filter(clause -> notEmptied.isEmpty())
+                .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause
+                        + "; check the cluster bus, and that the node accepts CLUSTER MEET and CLUSTER FORGET."));
+        sentences.addAll(removals.unreachable(removed));
+        Shortfall shortfall = !notEmptied.isEmpty()
+                ? Shortfall.NODE_NOT_RETIRED
+                : waiting.isPresent() ? Shortfall.NODES_DISAGREE : Shortfall.NODE_UNREACHABLE;
+        return Optional.of(
+                sentences.isEmpty() ? OperationStatus.COMPLETE : shortfall.status(String.join(" ", sentences)));
+    }
+
+    /** Why the new nodes of an operation cannot join; empty as long as they may. */
+    Optional<String> joinFailure(Operation operation) {
+        return stuckNode(operation)
+                .filter(node -> cluster.now().millisSince(stuckSinceNanos) >= JOIN_MILLIS)
+                .map(node -> node.label() + " has not joined within " + JOIN_MILLIS / 1000
+                        + " s; check the cluster bus, and that the nodes accept CLUSTER MEET and CLUSTER REPLICATE.");
+    }
+
+    private List<Node> removed(Operation operation) {
+        Stream<Node> nodes =
+                switch (operation.plan().kind()) {
+                    case REMOVE_REPLICA -> operation.plan().nodes().stream();
+                    // A leader that has never seen the shard checks all removed nodes.
+                    case REMOVE_SHARD ->
+                        ofRemovedShard.isEmpty()
+                                ? cluster.state().maintenance().membership().retired().stream()
+                                        .flatMap(id -> Stream.ofNullable(
+                                                cluster.state().nodes().get(id)))
+                                : ofRemovedShard.stream();
+                    case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT -> Stream.empty();
+                };
+        return nodes.filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
+                // Another node has taken its address, so nothing is left of it.
+                .filter(node -> !cluster.sight(node).isSupplanted())
+                .toList();
+    }
+
+    private static List<Node> newNodes(Operation operation) {
+        return operation.plan().kind() == OperationKind.ADD_REPLICA
+                ? operation.plan().nodes()
+                : operation.plan().added().stream().flatMap(Shard::nodes).toList();
+    }
+
+    private boolean isJoining(Operation operation) {
+        return newNodes(operation).stream().anyMatch(node -> cluster.state()
+                .map()
+                .shardOf(node.id())
+                .filter(shard -> shard.state() == ShardState.FORMING
+                        || (operation.plan().kind() == OperationKind.ADD_REPLICA && !isInSync(node, shard)))
+                .isPresent());
+    }
+
+    private boolean isInSync(Node node, Shard shard) {
+        NodeSight sight = cluster.sight(node);
+        return shard.primary().id().equals(node.id())
+                || (sight.follows(shard.primary().id())
+                        && sight.view().filter(NodeView::synced).isPresent()
+                        && !cluster.state().maintenance().membership().joining().contains(node.id()));
+    }
+
+    /** A new node that has not even begun to replicate, or has met no other node, although it and its primary are up. */
+    private Optional<Node> stuckNode(Operation operation) {
+        boolean addsReplicas = operation.plan().kind() == OperationKind.ADD_REPLICA;
+        return newNodes(operation).stream()
+                .filter(node -> cluster.state()
+                        .map()
+                        .shardOf(node.id())
+                        .filter(shard -> addsReplicas || shard.state() == ShardState.FORMING)
+                        .filter(shard -> cluster.sight(shard.primary()).isUp() && isStuck(node, shard))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private boolean isStuck(Node node, Shard shard) {
+        NodeSight sight = cluster.sight(node);
+        boolean primary = shard.primary().id().equals(node.id());
+        return sight.isUpAs(NodeRole.PRIMARY)
+                && !cluster.isBanned(node)
+                && (!primary
+                        || (shard.state() == ShardState.FORMING
+                                && sight.view().orElseThrow().knownNodes()
+                                        <= shard.nodes().count()));
+    }
+}

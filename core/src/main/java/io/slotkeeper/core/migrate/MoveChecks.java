@@ -1,0 +1,86 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.MoveObstacle;
+import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.SlotOrder;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what would stop a move, from what its two primaries report. Dry runs and real moves share these rules. */
+final class MoveChecks {
+    private static final int MOST_NAMES = 20;
+
+    private MoveChecks() {}
+
+    /** Whichever way the keys move. The traits of a node are empty if its agent does not report them. */
+    static Stream<MoveObstacle> ofIndexes(
+            SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
+        return source.flatMap(from -> target.flatMap(to -> indexes(move, from, to))).stream();
+    }
+
+    /** Why a copy must not begin: a command that is refused after the handover is committed would leave the slots unserved. */
+    static Stream<MoveObstacle> ofCommands(
+            SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
+        List<String> sourceCommands = MigrationTraits.SOURCE_COMMANDS.stream()
+                .filter(command -> !command.equals(MigrationTraits.CLEANUP_COMMAND))
+                .toList();
+        return Stream.concat(
+                refused(MoveProblem.SOURCE_REFUSES, move.from(), source, sourceCommands).stream(),
+                refused(MoveProblem.TARGET_REFUSES, move.to(), target, MigrationTraits.TARGET_COMMANDS).stream());
+    }
+
+    /** Whether a primary's reply says that it can move slots by itself. */
+    static boolean isAtomic(MigrationPort.Result report) {
+        return report.figures().getOrDefault(SlotOrder.CountKeys.ATOMIC, 0L) == 1;
+    }
+
+    /** What the agents would run into while they copy keys, or delete the leftover ones. */
+    static Stream<MoveObstacle> whileCopying(SlotMove move, Optional<MigrationTraits> source) {
+        Optional<MoveObstacle> databases = source.filter(MigrationTraits::otherDatabases)
+                .flatMap(traits -> obstacle(
+                        MoveProblem.OTHER_DATABASES,
+                        move.from(),
+                        "has keys in other databases than 0, and only database 0 can be moved"));
+        Optional<MoveObstacle> cleanup =
+                refused(MoveProblem.SOURCE_REFUSES, move.from(), source, List.of(MigrationTraits.CLEANUP_COMMAND));
+        return Stream.concat(databases.stream(), cleanup.stream());
+    }
+
+    private static Optional<MoveObstacle> refused(
+            MoveProblem problem, String shard, Optional<MigrationTraits> traits, List<String> needed) {
+        return traits.map(known -> needed.stream()
+                        .filter(known.refusedCommands()::contains)
+                        .toList())
+                .filter(commands -> !commands.isEmpty())
+                .flatMap(commands ->
+                        obstacle(problem, shard, "has renamed, disabled or denied " + String.join(", ", commands)));
+    }
+
+    private static Optional<MoveObstacle> indexes(SlotMove move, MigrationTraits source, MigrationTraits target) {
+        String hidden = "refuses FT._LIST, so its search indexes cannot be compared";
+        if (source.indexesHidden()) {
+            return obstacle(MoveProblem.SOURCE_REFUSES, move.from(), hidden);
+        }
+        List<String> missing = source.indexes().stream()
+                .filter(name -> !target.indexes().contains(name))
+                .toList();
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (target.indexesHidden()) {
+            return obstacle(MoveProblem.TARGET_REFUSES, move.to(), hidden);
+        }
+        String names = missing.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+                + (missing.size() > MOST_NAMES ? " and " + (missing.size() - MOST_NAMES) + " more" : "");
+        return obstacle(
+                MoveProblem.INDEXES_MISSING, move.to(), "lacks search indexes of shard " + move.from() + ": " + names);
+    }
+
+    private static Optional<MoveObstacle> obstacle(MoveProblem problem, String shard, String predicate) {
+        return Optional.of(new MoveObstacle(problem.name(), shard, "shard " + shard + " " + predicate));
+    }
+}

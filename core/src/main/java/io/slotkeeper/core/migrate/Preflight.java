@@ -1,0 +1,97 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.MoveObstacle;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Applies {@link MoveChecks} before the keys of a window move, in whichever way. A failed check pauses the operation. */
+final class Preflight {
+    /** Some search modules send index definitions to a node shortly after it has joined. */
+    private static final long GRACE_MILLIS = 2000;
+
+    private static final Order QUESTION = new SlotOrder.CountKeys(SlotSet.empty());
+
+    private final WindowRun run;
+    private boolean passed;
+    private OptionalLong failingSinceNanos = OptionalLong.empty();
+
+    Preflight(WindowRun run) {
+        this.run = run;
+    }
+
+    /** Whether the window may go on. An abort has to finish what is open, so it is not checked. */
+    boolean isPassed() {
+        return passed
+                || run.port
+                        .state()
+                        .operations()
+                        .find(run.operation())
+                        .filter(operation -> operation.state() == OperationState.ABORTING)
+                        .isPresent();
+    }
+
+    void restart() {
+        passed = false;
+    }
+
+    /** Asks both primaries before a window is copied, or left to servers that can move it. */
+    void checkWholeSlots(Shard from, Shard to, boolean mayBeAtomic) {
+        check(from, to, (source, target) -> !(mayBeAtomic && MoveChecks.isAtomic(source) && MoveChecks.isAtomic(target)));
+    }
+
+    /** Asks both primaries before keys move one by one. */
+    void checkKeyByKey(Shard from, Shard to) {
+        check(from, to, (source, target) -> false);
+    }
+
+    private void check(Shard from, Shard to, BiPredicate<MigrationPort.Result, MigrationPort.Result> isCopied) {
+        SlotMove move = run.window().move();
+        ask(from, first -> ask(to, second -> {
+            Optional<MigrationTraits> source = MigrationTraits.of(first.figures());
+            Optional<MigrationTraits> target = MigrationTraits.of(second.figures());
+            judge(Stream.concat(
+                            MoveChecks.ofIndexes(move, source, target),
+                            isCopied.test(first, second) ? MoveChecks.ofCommands(move, source, target) : Stream.empty())
+                    .toList());
+        }));
+    }
+
+    private void ask(Shard shard, Consumer<MigrationPort.Result> then) {
+        if (run.serves(shard)) {
+            run.order(shard.primary(), shard.id(), QUESTION, WindowRun.ORDER_MILLIS, result -> {
+                if (result.done()) {
+                    then.accept(result);
+                }
+            });
+        }
+    }
+
+    private void judge(List<MoveObstacle> obstacles) {
+        passed = obstacles.isEmpty();
+        if (passed) {
+            failingSinceNanos = OptionalLong.empty();
+            return;
+        }
+        long since = failingSinceNanos.orElse(run.port.now().nanos());
+        failingSinceNanos = OptionalLong.of(since);
+        MoveObstacle first = obstacles.get(0);
+        MoveProblem problem = MoveProblem.valueOf(first.code());
+        if (problem != MoveProblem.INDEXES_MISSING || run.port.now().millisSince(since) >= GRACE_MILLIS) {
+            run.met = Optional.of(new WindowRun.Met(problem, problem.say(first.text())));
+        }
+        run.trouble = first.text();
+        run.retryAfter(WindowRun.PROBLEM_MILLIS);
+    }
+}

@@ -1,0 +1,105 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.RetiredNodes;
+import io.slotkeeper.core.protocol.CommandRefusal;
+import io.slotkeeper.core.protocol.Order;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Confirms that the nodes which one operation has removed are empty. Heartbeats do not show what is left in a node's files, so the
+ * repeatable {@link Order.Retire} is sent once more and its reply decides. A new leader does the same.
+ */
+final class RemovalCheck {
+    private static final long TIMEOUT_MILLIS = 5000;
+    private static final long RETRY_MILLIS = 2000;
+
+    private final ClusterModel cluster;
+    private final MigrationPort port;
+
+    /** Final replies: empty for a clean node, else what is left. */
+    private final Map<NodeId, String> verdicts = new HashMap<>();
+
+    private final Map<NodeId, String> lastFailures = new HashMap<>();
+    private final Map<NodeId, Long> dueNanos = new HashMap<>();
+
+    RemovalCheck(ClusterModel cluster, MigrationPort port) {
+        this.cluster = cluster;
+        this.port = port;
+    }
+
+    /** Asks those that are due. */
+    void ask(List<Node> removed) {
+        for (Node node : removed) {
+            NodeSight sight = cluster.sight(node);
+            if (sight.isUnusable()) {
+                // It runs, but gets no commands: a node with keys outside any cluster, or one that rejects its agent.
+                verdicts.putIfAbsent(node.id(), sight.report().orElseThrow().problem().text());
+            } else if (sight.isUp() && isPending(node)) {
+                ask(node);
+            }
+        }
+    }
+
+    boolean isPending(Node node) {
+        NodeSight sight = cluster.sight(node);
+        // A new leader has yet to learn whether the node is up.
+        return !verdicts.containsKey(node.id()) && (sight.isUp() || sight.isUnheard());
+    }
+
+    private void ask(Node node) {
+        // A node that has yet to be reset gets the regular command first.
+        long now = cluster.now().nanos();
+        long due = dueNanos.computeIfAbsent(node.id(), id -> cluster.now().nanosAfter(RETRY_MILLIS));
+        boolean first = !lastFailures.containsKey(node.id());
+        if (now < due && !(first && Formation.isFresh(cluster.sight(node)))) {
+            return;
+        }
+        lastFailures.putIfAbsent(node.id(), "its agent has not replied");
+        dueNanos.put(node.id(), Long.MAX_VALUE);
+        port.order(node, "", new Order.Retire(), TIMEOUT_MILLIS, result -> {
+            dueNanos.put(node.id(), cluster.now().nanosAfter(RETRY_MILLIS));
+            if (result.done()) {
+                verdicts.put(node.id(), "");
+            } else if (keepsItsKeys(node, result.text()) || CommandRefusal.isIn(result.text())) {
+                verdicts.put(node.id(), result.text());
+            } else {
+                lastFailures.put(node.id(), result.text());
+            }
+        });
+    }
+
+    /** The refusal names the number of keys. It changes while the server is still deleting those of migrated slots. */
+    private boolean keepsItsKeys(Node node, String refusal) {
+        return RetiredNodes.keepsItsKeys(cluster.sight(node)) && refusal.equals(lastFailures.get(node.id()));
+    }
+
+    /** Whether a node has finally refused; the cluster may then never settle around it. */
+    boolean hasFailed(Node node) {
+        return !verdicts.getOrDefault(node.id(), "").isEmpty();
+    }
+
+    /** One sentence for each running node that is not known to be empty. */
+    List<String> notEmptied(List<Node> removed) {
+        return removed.stream()
+                .filter(node -> hasFailed(node) || isPending(node))
+                .map(node -> node.label() + " has left its shard but was not emptied: "
+                        + verdicts.getOrDefault(node.id(), lastFailures.getOrDefault(node.id(), "it was not asked"))
+                        + ".")
+                .toList();
+    }
+
+    /** One sentence for each node that could not be asked. */
+    List<String> unreachable(List<Node> removed) {
+        return removed.stream()
+                .filter(node -> !verdicts.containsKey(node.id()) && !isPending(node))
+                .map(node -> node.label() + " is unreachable and keeps its data until it is back with its agent.")
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package io.slotkeeper.core.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.operation.BigKeyPolicy;
+import io.slotkeeper.core.operation.MoveObstacle;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.Shortfall;
+import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.request.OperationCodec;
+import io.slotkeeper.core.request.OperationResult;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Known causes stop a move before it does harm, and a dry run names them. */
+class MoveObstaclesTest extends MovedSlots {
+    private static final int SOURCE = 1;
+    private static final int TARGET = 4;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"copy", "atomic", "key by key"})
+    void aMovePausesUntilTheTargetHasTheSearchIndexes(String way) {
+        port.atomic = way.equals("atomic");
+        port.begunByHand = way.equals("key by key");
+        indexes(SOURCE, "books", "films", "users");
+        indexes(TARGET, "films");
+        run(1, 0);
+        assertThat(operation().status().code()).isEqualTo("INDEXES_MISSING");
+        assertThat(operation().status().text()).contains("shard s2 lacks search indexes of shard s1: books, users ");
+        assertThat(port.trace).noneMatch(line -> line.matches(".*(MoveKeys|CopySlots|MigrateSlots).*"));
+
+        indexes(TARGET, "books", "films", "users");
+        change(OperationState.PAUSED, OperationState.RUNNING, "RESUME_REQUESTED");
+        run(2, 0);
+        checkMoved();
+        assertThat(operation().status()).isEqualTo(OperationStatus.COMPLETE);
+    }
+
+    @Test
+    void aMoveThatLacksIndexesCanBeAborted() {
+        indexes(SOURCE, "books");
+        indexes(TARGET);
+        run(1, 0);
+        change(OperationState.PAUSED, OperationState.ABORTING, "ABORT_REQUESTED");
+        run(2, 0);
+        assertThat(operation().state()).isEqualTo(OperationState.ABORTED);
+        checkClosed();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, DUMP, SOURCE_REFUSES", "4, CLUSTER ADDSLOTS, TARGET_REFUSES"})
+    void noCopyBeginsWithoutACommandThatItNeeds(int node, String command, String code) {
+        port.traits.put(Samples.id(node), new MigrationTraits(Set.of(), false, false, Set.of(command)));
+        assertThat(dryRun(false)).singleElement().extracting(MoveObstacle::code).isEqualTo(code);
+        run(1, 0);
+        assertThat(operation().status().code()).isEqualTo(code);
+        assertThat(operation().status().text()).contains(command);
+        assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ERR unknown command 'MIGRATE'", "NOPERM this user has no permissions to run 'migrate'"})
+    void aRefusedCommandPausesInsteadOfBeingRetriedForever(String error) {
+        port.begunByHand = true;
+        port.refusal = Optional.of("the node refused: " + error);
+        run(1, 0);
+        assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
+        assertThat(operation().status().text()).contains(error);
+    }
+
+    @Test
+    void aDryRunNamesIndexesAndOtherDatabases() {
+        assertThat(dryRun(false)).isEmpty();
+        port.traits.put(Samples.id(SOURCE), new MigrationTraits(Set.of("books"), false, true, Set.of()));
+        indexes(TARGET);
+        assertThat(dryRun(true)).extracting(MoveObstacle::code).containsExactly("INDEXES_MISSING", "OTHER_DATABASES");
+        port.atomic = true;
+        assertThat(dryRun(true))
+                .as("atomic migration moves all databases")
+                .extracting(MoveObstacle::text)
+                .containsExactly(
+                        "The operation would pause (INDEXES_MISSING): shard s2 lacks search indexes of shard s1: books.");
+    }
+
+    @Test
+    void skippedSlotsAreNamedInTheResult() {
+        OperationPlan plan = operation().plan();
+        MoveSettings usual = MoveSettings.DEFAULTS;
+        MoveSettings skip = new MoveSettings(usual.keysPerSecond(), usual.bigKeyBytes(), BigKeyPolicy.SKIP);
+        port = new FakePort(Samples.after(Samples.formed(), new OperationStarted(1, plan, skip, Samples.AT)));
+        migrator = new Migrator(port, OPTIONS);
+        port.bigSlots = SlotSet.parse("3");
+        run(1, 0);
+        assertThat(operation().status())
+                .isEqualTo(Shortfall.SLOTS_SKIPPED.status("1 slot was skipped because of big keys."));
+    }
+
+    private void indexes(int node, String... names) {
+        port.traits.put(Samples.id(node), new MigrationTraits(Set.of(names), false, false, Set.of()));
+    }
+
+    /** As a follower receives it from the leader. */
+    private List<MoveObstacle> dryRun(boolean mayBeAtomic) {
+        OperationPlan plan = operation().plan();
+        List<OperationResult> results = new ArrayList<>();
+        new PlanWeighing(port)
+                .weigh(
+                        plan,
+                        MoveSettings.DEFAULTS,
+                        mayBeAtomic,
+                        found -> results.add(
+                                new OperationResult.Planned(plan, found.held(), found.memoryLeft(), found.obstacles())));
+        while (!port.pending.isEmpty()) {
+            port.pending.remove(0).happen().take().run();
+        }
+        OperationResult received = OperationCodec.decodeResult(OperationCodec.encode(results.get(0)));
+        assertThat(results).containsExactly(received);
+        return ((OperationResult.Planned) received).obstacles();
+    }
+}

@@ -1,0 +1,91 @@
+package io.slotkeeper.simulation.scenario;
+
+import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
+import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
+import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An operation that cannot do all of its work ends, and says what is left. */
+class IncompleteOperationScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(2, 1);
+    private final FakeAgent replica = cluster.replicasOf("s1").get(0);
+
+    @Test
+    void aCleanRemovalIsComplete() {
+        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name())).isEqualTo(OperationStatus.COMPLETE);
+    }
+
+    @Test
+    void aRemovedNodeKeepsItsKeysAndALaterRemovalIsNotBlamed() {
+        cluster.makeHoarder(replica, 100_000);
+        OperationStatus status = end(OperationKind.REMOVE_REPLICA, "", replica.name());
+        assertThat(status.code()).isEqualTo("NODE_NOT_RETIRED");
+        assertThat(status.text()).contains(replica.name(), "was not emptied");
+        assertThat(end(OperationKind.REMOVE_SHARD, "s2").text()).doesNotContain(replica.name());
+    }
+
+    @Test
+    void aNodeOfARemovedShardCannotBeReset() {
+        refuse(replica, OrderType.RETIRE);
+        OperationStatus status = end(OperationKind.REMOVE_SHARD, "s1");
+        assertThat(status.code()).isEqualTo("NODE_NOT_RETIRED");
+        assertThat(status.text()).contains(replica.name());
+    }
+
+    @Test
+    void aRemovedNodeRunsButCannotBeUsed() {
+        replica.problem(NodeProblem.DATA_WITHOUT_SLOTS);
+        cluster.run(1000);
+        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_NOT_RETIRED");
+    }
+
+    @Test
+    void aRemovedNodeIsDown() {
+        cluster.crash(replica);
+        cluster.run(3000);
+        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_UNREACHABLE");
+    }
+
+    @Test
+    void aMemberDoesNotForgetTheRemovedNode() {
+        refuse(cluster.primaryOf("s2"), OrderType.FORGET);
+        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODES_DISAGREE");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ADD_REPLICA", "ADD_SHARD"})
+    void aNewNodeDoesNotReplicate(OperationKind kind) {
+        FakeAgent first = spare(cluster);
+        FakeAgent stubborn = spare(cluster);
+        refuse(stubborn, OrderType.FOLLOW);
+        OperationStatus status = end(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), stubborn.name());
+        assertThat(status.state()).isEqualTo(OperationState.ABORTED);
+        assertThat(status.text()).contains(stubborn.name(), "has not joined");
+    }
+
+    private static void refuse(FakeAgent agent, OrderType type) {
+        IntStream.range(0, 5000).forEach(attempt -> agent.next(type, Reaction.FAIL));
+    }
+
+    private OperationStatus end(OperationKind kind, String shard, String... nodes) {
+        Operation begun = accepted(cluster, request(kind, shard, nodes));
+        assertThat(cluster.runUntil(() -> !state(cluster, begun).isLive(), 80_000))
+                .isTrue();
+        return state(cluster, begun).status();
+    }
+}
