@@ -91,7 +91,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         outside = new OutsideTeller(vertx, lines, node, options);
         // A server keeps who loads functions waiting while writes are paused: no order may stand behind that.
         declared = new DeclaredKeeper(new SideConnection(vertx, options), options.credentials());
-        conditions = new ConditionReporter(vertx, lines, node, node::state, this::identity, declared);
+        conditions = new ConditionReporter(vertx, lines, options, node, settings, this::identity, declared);
         channel = new SlotChannel(vertx, lines, new SideConnection(vertx, options), options.name());
         load = new LoadReporter(
                 vertx, node, figures -> lines.send(AddressNames.LOADS, new NodeLoad(options.name(), figures).encode()));
@@ -128,10 +128,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         outside.stop();
         passwords.ifPresent(PasswordRenewal::stop);
         heartbeats.stop();
-        conditions.stop();
+
         load.stop();
         executor.stop();
         return guard.stop()
+                .eventually(conditions::stop)
                 .eventually(channel::stop)
                 .eventually(gate::stop)
                 .eventually(acks::stop)

@@ -59,6 +59,7 @@ final class AgentHarness implements AutoCloseable {
     private final AtomicLong commands = new AtomicLong();
     private final Map<String, AgentReport> guarding = new ConcurrentHashMap<>();
     private final Map<String, DataReport> told = new ConcurrentHashMap<>();
+    private final Map<String, NodeCondition> lastConditions = new ConcurrentHashMap<>();
     private final List<Condition> conditions = new CopyOnWriteArrayList<>();
     volatile long term = 1;
     /** Whether heartbeats are acknowledged. */
@@ -83,10 +84,11 @@ final class AgentHarness implements AutoCloseable {
             DataReport report = DataReport.decode(message);
             told.put(report.agent(), report);
         });
-        lines.hear(
-                AddressNames.CONDITIONS,
-                message -> conditions.add(
-                        new Condition(NodeCondition.decode(message).toString(), System.nanoTime())));
+        lines.hear(AddressNames.CONDITIONS, message -> {
+            NodeCondition condition = NodeCondition.decode(message);
+            conditions.add(new Condition(condition.toString(), System.nanoTime()));
+            lastConditions.put(condition.instance(), condition);
+        });
     }
 
     /** How often the same condition of a node was told again so soon. */
@@ -286,5 +288,13 @@ final class AgentHarness implements AutoCloseable {
     public void close() {
         get(vertx.close());
         redis.close();
+    }
+
+    /** Waits until the last condition that an agent has reported matches. */
+    NodeCondition awaitCondition(int index, Predicate<NodeCondition> wanted) {
+        String instance = agents.get(index).identity().instance();
+        return Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> lastConditions.get(instance), last -> last != null && wanted.test(last));
     }
 }

@@ -8,12 +8,12 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -86,7 +86,7 @@ class GuardIT {
             harness.lease = PATIENT;
             harness.formPair();
             harness.done(0, new Order.Fence());
-            String held = Integer.toString(NodeConfig.DELAY_OF_FENCED);
+            String held = SyncGuard.FENCED.value();
             Awaitility.await().until(() -> probe.config("repl-diskless-sync-delay"), held::equals);
 
             probe.command("CONFIG", "SET", setting, "0");

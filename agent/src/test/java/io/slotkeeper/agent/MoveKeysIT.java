@@ -99,9 +99,7 @@ class MoveKeysIT {
         try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
             Order move = moveThrough(proxy.port());
             CompletableFuture<CommandReply> attempt = CompletableFuture.supplyAsync(() -> harness.order(0, move));
-            Awaitility.await()
-                    .pollInterval(Duration.ofMillis(5))
-                    .until(() -> target.dbSize() == 2 || attempt.isDone());
+            Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> target.dbSize() == 2 || attempt.isDone());
             assertThat(source.command("DEL", key)).isEqualTo(1L);
             assertThat(attempt.join().text()).contains("IOERR");
             assertThat(atTarget("GET", key)).isNull();

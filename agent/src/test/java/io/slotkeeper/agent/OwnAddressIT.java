@@ -35,9 +35,10 @@ class OwnAddressIT {
 
             harness.order(0, new Order.Meet(List.of(harness.endpoint(0))));
 
-            await().untilAsserted(() -> assertThat(probe.command("CLUSTER", "NODES").toString())
-                    .contains(server.address() + "@")
-                    .doesNotContain("127.0.0.9:"));
+            await().untilAsserted(
+                            () -> assertThat(probe.command("CLUSTER", "NODES").toString())
+                                    .contains(server.address() + "@")
+                                    .doesNotContain("127.0.0.9:"));
         }
     }
 }

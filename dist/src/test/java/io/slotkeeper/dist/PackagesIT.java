@@ -107,8 +107,10 @@ class PackagesIT {
         assertThat(root.resolve("usr/bin/slotkeeper")).isSymbolicLink().exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agent@.service")).exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agents.target")).exists();
-        assertThat(root.resolve("usr/share/slotkeeper/systemd/redis-server.conf")).exists();
-        assertThat(root.resolve("usr/share/slotkeeper/systemd/drain-before-stop")).isExecutable();
+        assertThat(root.resolve("usr/share/slotkeeper/systemd/redis-server.conf"))
+                .exists();
+        assertThat(root.resolve("usr/share/slotkeeper/systemd/drain-before-stop"))
+                .isExecutable();
         assertThat(root.resolve("lib/systemd/system/redis-server.service.d"))
                 .as("an unmanaged server must not start fenced")
                 .doesNotExist();

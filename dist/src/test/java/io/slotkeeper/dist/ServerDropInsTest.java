@@ -26,7 +26,8 @@ class ServerDropInsTest {
         Map<String, String> files = ServerDropIns.render(Files.readString(FILES.resolve("server-drop-in.conf")));
 
         assertThat(files)
-                .containsOnlyKeys("redis-server.conf", "redis-server@.conf", "valkey-server.conf", "valkey-server@.conf");
+                .containsOnlyKeys(
+                        "redis-server.conf", "redis-server@.conf", "valkey-server.conf", "valkey-server@.conf");
         assertThat(files.get("redis-server@.conf").lines())
                 .containsSequence(
                         "Environment=BOOT_FENCE=255",

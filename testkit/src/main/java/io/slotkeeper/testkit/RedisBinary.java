@@ -3,6 +3,7 @@ package io.slotkeeper.testkit;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -137,6 +138,17 @@ public record RedisBinary(Path path, String version, Origin origin) {
     /** Whether it was built with TLS. */
     public boolean hasTls() {
         return RedisVersionProbe.hasTls(path);
+    }
+
+    /**
+     * Arguments for Redis 8 with vector sets; none for other servers, which refuse them. Without them the server cannot load an AOF that holds
+     * {@code VADD ... CAS}.
+     */
+    List<String> vectorSetArguments() {
+        String setting = "vset-force-single-threaded-execution";
+        return major() >= 8 && RedisVersionProbe.accepts(path, setting, "yes")
+                ? List.of("--" + setting, "yes")
+                : List.of();
     }
 
     /** Whether the server can move whole slots by itself: Redis since 8.4, Valkey since 9. */

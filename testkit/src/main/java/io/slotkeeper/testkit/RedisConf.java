@@ -35,6 +35,19 @@ final class RedisConf {
         return file;
     }
 
+    /** The boot guard, for the command line: the node starts fenced, and CONFIG REWRITE cannot change that. */
+    static List<String> arguments(RedisServerOptions options) {
+        return options.bootGuard()
+                ? List.of(
+                        "--min-replicas-to-write",
+                        "255",
+                        "--repl-diskless-sync",
+                        "yes",
+                        "--repl-diskless-sync-delay",
+                        Integer.toString(SYNC_GUARD_SECONDS))
+                : List.of();
+    }
+
     static List<String> lines(RedisServerOptions options) {
         List<String> lines = new ArrayList<>(List.of(
                 "daemonize no",

@@ -58,6 +58,10 @@ public final class RedisServer implements AutoCloseable {
             Path conf = RedisConf.write(options);
             List<String> command = new ArrayList<>(options.endpoint().enter());
             command.addAll(List.of(binary.path().toString(), conf.toString()));
+            command.addAll(RedisConf.arguments(options));
+            if (options.bootGuard()) {
+                command.addAll(binary.vectorSetArguments());
+            }
             process = ProcessReaper.start(new ProcessBuilder(command)
                     .directory(options.directory().toFile())
                     .redirectErrorStream(true)

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param tls the server speaks nothing but TLS, and asks clients for a certificate; absent for none
  * @param persistent true: append-only file; false: memory only
  * @param syncGuard see {@link RedisConf}; true unless the server is not run by a Slotkeeper agent
+ * @param bootGuard the server starts fenced, and accepts no write until a coordinator has verified it
  * @param extraLines appended to redis.conf, where the last line for a setting wins
  */
 public record RedisServerOptions(
@@ -25,6 +26,7 @@ public record RedisServerOptions(
         Optional<Certificates> tls,
         boolean persistent,
         boolean syncGuard,
+        boolean bootGuard,
         List<String> extraLines) {
 
     /**
@@ -80,6 +82,7 @@ public record RedisServerOptions(
                 Optional.empty(),
                 false,
                 true,
+                false,
                 List.of());
     }
 
@@ -106,18 +109,19 @@ public record RedisServerOptions(
 
     /** A copy with another endpoint. */
     public RedisServerOptions withEndpoint(Endpoint other) {
-        return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, extraLines);
+        return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines);
     }
 
     /** A copy that asks clients for this password. */
     public RedisServerOptions withPassword(String secret) {
-        return new RedisServerOptions(directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, extraLines);
+        return new RedisServerOptions(
+                directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, bootGuard, extraLines);
     }
 
     /** A copy that speaks TLS only. */
     public RedisServerOptions withTls(Certificates certificates) {
         return new RedisServerOptions(
-                directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, extraLines);
+                directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, bootGuard, extraLines);
     }
 
     /** How clients log in. */
@@ -127,12 +131,18 @@ public record RedisServerOptions(
 
     /** A copy that keeps its data over restarts, or does not. */
     public RedisServerOptions withPersistence(boolean appendOnly) {
-        return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, extraLines);
+        return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines);
     }
 
     /** A copy with the sync guard on or off. */
     public RedisServerOptions withSyncGuard(boolean guarded) {
-        return new RedisServerOptions(directory, endpoint, password, tls, persistent, guarded, extraLines);
+        return new RedisServerOptions(
+                directory, endpoint, password, tls, persistent, guarded, bootGuard && guarded, extraLines);
+    }
+
+    /** A copy with the boot guard on or off. */
+    public RedisServerOptions withBootGuard(boolean guarded) {
+        return new RedisServerOptions(directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines);
     }
 
     /** A copy with none of the settings that Slotkeeper wants: the server fails over, and feeds its replicas, by itself. */
@@ -152,6 +162,7 @@ public record RedisServerOptions(
                 tls,
                 persistent,
                 syncGuard,
+                bootGuard,
                 Stream.concat(extraLines.stream(), Stream.of(line)).toList());
     }
 

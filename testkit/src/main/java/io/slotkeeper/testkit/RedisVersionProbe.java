@@ -37,6 +37,11 @@ final class RedisVersionProbe {
         return !outputOf(binary, "--tls-port", "0", "--maxmemory", "none").contains("'tls-port");
     }
 
+    /** Whether it accepts a setting. Without a port the server exits right after it has checked its configuration. */
+    static boolean accepts(Path binary, String setting, String value) {
+        return outputOf(binary, "--port", "0", "--" + setting, value).contains("not listen anywhere");
+    }
+
     private static String outputOf(Path binary, String... words) {
         try {
             // A file, not a pipe: reading a pipe would wait for ever if the program did not end.

@@ -55,6 +55,7 @@ public final class CommandExecutor {
     private final Guardian guardian;
     private final Consumer<GuardedOrder> data;
     private final CommandGuard guard = new CommandGuard();
+    private String addressCheckedRun = "";
     private Future<?> turn = Future.succeededFuture();
     private Optional<Lines.Registration> registration = Optional.empty();
     private final Set<NodeRole> rehearsed = EnumSet.noneOf(NodeRole.class);
@@ -92,6 +93,12 @@ public final class CommandExecutor {
     /** The node may have answered: a promotion is rehearsed once in each role that it is found in. */
     public void stateRead() {
         NodeState state = node.state();
+        if (state.view()
+                .filter(view -> view.configured() && !view.runId().equals(addressCheckedRun))
+                .isPresent()) {
+            addressCheckedRun = state.view().get().runId();
+            handlers.correctOwnAddress();
+        }
         if (state.process() == ProcessState.UP
                 && state.view().isPresent()
                 && rehearsed.add(state.view().get().role())) {

@@ -28,6 +28,7 @@ import io.slotkeeper.agent.slots.TakeSlotsHandler;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;
@@ -62,6 +63,7 @@ final class Handlers {
 
     private final Map<OrderType, OrderHandler<Order>> handlers = new EnumMap<>(OrderType.class);
     private final ConfigureHandler configure;
+    private final MeetHandler meet;
 
     Handlers(
             Vertx vertx,
@@ -78,14 +80,14 @@ final class Handlers {
         ShortRejoin shortRejoin = new ShortRejoin(vertx, node, settings);
         configure = new ConfigureHandler(node, settings, options.credentials());
         on(OrderType.CONFIGURE, Order.Configure.class, configure);
-        on(
-                OrderType.MEET,
-                Order.Meet.class,
-                new MeetHandler(vertx, node, new HostResolver(vertx), shortRejoin, visitor));
+        meet = new MeetHandler(vertx, node, new HostResolver(vertx), shortRejoin, visitor);
+        on(OrderType.MEET, Order.Meet.class, meet);
         on(OrderType.ASSIGN_SLOTS, SlotOrder.AssignSlots.class, new AssignSlotsHandler(node, shortRejoin));
         on(OrderType.YIELD, Order.Yield.class, new YieldHandler(node, fence));
         on(OrderType.FOLLOW, Order.Follow.class, new FollowHandler(node));
-        on(OrderType.PROMOTE, Order.Promote.class, new PromoteHandler(vertx, node, guardian, shortRejoin::hasten));
+        PromoteHandler promote = new PromoteHandler(vertx, node, guardian, shortRejoin::hasten);
+        on(OrderType.PROMOTE, Order.Promote.class, promote);
+        on(OrderType.STOP_SCRIPT, Order.StopScript.class, new StopScriptHandler(node));
         on(OrderType.PAUSE_WRITES, Order.PauseWrites.class, pause::pause);
         on(OrderType.RESUME_WRITES, Order.ResumeWrites.class, pause::resume);
         on(OrderType.FENCE, Order.Fence.class, fence::fence);
@@ -96,7 +98,7 @@ final class Handlers {
                 OrderType.ALLOW_SYNC,
                 Order.AllowSync.class,
                 (order, permit) -> allowSync(node, guardian.mayFeed(permit.guard())));
-        on(OrderType.REPORT, Order.Report.class, (order, permit) -> report(node));
+        on(OrderType.REPORT, Order.Report.class, new ReportHandler(vertx, node, promote.takeovers()));
         on(OrderType.DISMISS, Order.Dismiss.class, (order, permit) -> dismiss(order, surroundings.dismissed()));
         on(OrderType.KILL_NODE, Order.KillNode.class, new KillNodeHandler(node, node.process()));
         NodeCommands side = new ServingNode(new SideConnection(vertx, options));
@@ -158,6 +160,11 @@ final class Handlers {
         return IN_TURN.contains(order.type());
     }
 
+    /** A node that has restarted at another address may need no introduction, and would go on sending clients to its old address. */
+    void correctOwnAddress() {
+        meet.correctOwnAddress().onFailure(e -> LOG.debug("The node's own address was not checked", e));
+    }
+
     /** Gives the node its former settings back. */
     Future<Outcome> restoreSettings() {
         return configure.restore();
@@ -172,14 +179,8 @@ final class Handlers {
             return Future.succeededFuture(
                     Outcome.failed("the node is not known to be the process whose data was compared"));
         }
-        return node.runAndRead(List.of(NodeRequests.configSet(NodeSettings.SYNC_DELAY, "0")))
+        return node.runAndRead(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
                 .map(replies -> Outcome.ofReplies(replies).read());
-    }
-
-    private static Future<Outcome> report(NodeWatch node) {
-        return node.refresh()
-                .map(read ->
-                        Outcome.DONE.read().with(node.isViewFresh() ? Map.of() : Map.of(Order.Report.OUTDATED, 1L)));
     }
 
     private static Future<Outcome> dismiss(Order.Dismiss order, Consumer<Dismissal> dismissed) {

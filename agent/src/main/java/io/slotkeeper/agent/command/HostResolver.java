@@ -1,15 +1,15 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.bus.line.TimeLimit;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.net.UnknownHostException;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns host names into addresses, which is all that {@code CLUSTER MEET} takes. */
 final class HostResolver {

@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.command;
 
-import java.util.Optional;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -17,6 +16,7 @@ import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Introduces the node to those it does not know at their address. Done when the introductions are sent. */
@@ -50,7 +50,7 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
      * A server updates its own IP address only when it receives a {@code MEET}. Until then {@code CLUSTER SLOTS} sends clients to its old address.
      * The peers that it has just met send none, so it meets itself. If that fails, the peers were introduced all the same.
      */
-    private Future<Void> correctOwnAddress() {
+    Future<Void> correctOwnAddress() {
         Optional<ClusterNodeLine> myself = node.clusterNodes()
                 .map(ClusterNodesReply::myself)
                 .filter(line -> !line.host().isEmpty());

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -19,10 +18,10 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FormerPrimary;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -56,14 +55,14 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
             "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
 
     /** What this process holds is what counts, as one that has started as a primary has yet to prove. */
-    private static final Request MARK_AS_ELECTED =
-            NodeRequests.configSet(NodeSettings.SYNC_DELAY, Integer.toString(NodeConfig.DELAY_OF_ELECTED));
+    private static final Request MARK_AS_ELECTED = NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.ELECTED.value());
 
     private final Vertx vertx;
     private final WatchedNode node;
     private final Polling polling;
     private final PromotionGuardian guardian;
     private final Runnable hastenRejoin;
+    private final OpenTakeovers takeovers = new OpenTakeovers();
 
     /** @param hastenRejoin has the node, which is a primary now, accept writes soon after its cluster was in a minority */
     PromoteHandler(Vertx vertx, WatchedNode node, PromotionGuardian guardian, Runnable hastenRejoin) {
@@ -81,6 +80,10 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                         ? refreshFor(order).compose(read -> promote(order, permit))
                         : Future.succeededFuture(Outcome.failed(
                                 "the node has not heard yet that slots " + unheard + " belong to another shard")));
+    }
+
+    OpenTakeovers takeovers() {
+        return takeovers;
     }
 
     /** Most promotions save the round trip. What the node has said of slots and their marks may be a second old. */
@@ -169,7 +172,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         guardian.promoting(order, permit.guard());
         Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
         boolean unannounced = !slotsOf(slots, Takeover::added).isEmpty();
-        return send(order, slots, permit)
+        return takeovers
+                .track(send(order, slots, permit), node)
                 .compose(replies ->
                         unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
                 .compose(replies -> {

@@ -9,6 +9,7 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -28,8 +29,18 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
 
     @Override
     public Future<Outcome> handle(Order.Release order, Permit permit) {
-        guardian.released();
-        settings.inCharge(false);
+        boolean checked = guardian.mayFeed(permit.guard());
+        boolean gone = node.state().process() == ProcessState.GONE;
+        if (gone || checked) {
+            guardian.released();
+            settings.inCharge(false);
+        }
+        if (gone || !checked) {
+            // A process that has started since may be empty, and its former settings would let it overwrite its
+            // replicas.
+            return Future.succeededFuture(
+                    Outcome.failed("the node is down, or has restarted since the leader checked it"));
+        }
         // What the log does not hold, as passwords, only this agent remembers.
         return configure
                 .restore()

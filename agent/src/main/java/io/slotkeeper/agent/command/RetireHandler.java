@@ -73,14 +73,18 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
         return fence.bypass(ERASE).map(replies -> {
             List<String> left = new ArrayList<>();
             // Redis 6.2 has no functions, and refuses the command.
-            if (replies.get(0).isError() && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
-                left.add("it keeps its functions (FUNCTION FLUSH: " + replies.get(0).error() + ")");
+            if (replies.get(0).isError()
+                    && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
+                left.add("it keeps its functions (FUNCTION FLUSH: "
+                        + replies.get(0).error() + ")");
             }
             if (replies.get(1).isError()) {
-                left.add("its AOF may still hold keys (FLUSHALL: " + replies.get(1).error() + ")");
+                left.add("its AOF may still hold keys (FLUSHALL: "
+                        + replies.get(1).error() + ")");
             }
             if (replies.get(2).isError()) {
-                left.add("its RDB file may still hold keys (SAVE: " + replies.get(2).error() + ")");
+                left.add("its RDB file may still hold keys (SAVE: "
+                        + replies.get(2).error() + ")");
             }
             return left.isEmpty()
                     ? Outcome.DONE.read()

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -30,9 +31,11 @@ public final class FunctionLibraries {
     /** Brings them over a connection of its own. */
     public static Future<Void> bring(Vertx vertx, AgentOptions options, NodeCommands node, Endpoint target) {
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
-        return sockets.connect(RedisAddress.tcp(target.host(), target.port()))
+        Future<Void> brought = sockets.connect(RedisAddress.tcp(target.host(), target.port()))
                 .compose(socket ->
-                        Dialogue.named(socket, options.credentials(), NAME).compose(in -> bring(node, socket)))
+                        Dialogue.named(socket, options.credentials(), NAME).compose(in -> bring(node, socket)));
+        // A target whose host goes silent never answers.
+        return TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), brought)
                 .eventually(sockets::close);
     }
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.declare;
 
-import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.protocol.Declared;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -51,9 +51,8 @@ final class Endorsements {
     /** Takes questions. */
     Future<Void> start(Function<EndorseRequest, EndorseReply> answers) {
         // A peer that vanishes after connecting never closes its connection.
-        NetServerOptions plain = new NetServerOptions()
-                .setIdleTimeout(CONNECT_TIMEOUT_MILLIS)
-                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
+        NetServerOptions plain =
+                new NetServerOptions().setIdleTimeout(CONNECT_TIMEOUT_MILLIS).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         return vertx.createNetServer(serving.identity()
                         .map(own -> own.secure(plain, ClusterRole.AGENT))
                         .orElse(plain))

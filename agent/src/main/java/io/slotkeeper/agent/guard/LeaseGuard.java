@@ -12,6 +12,7 @@ import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.lease.DataMemory;
+import io.slotkeeper.core.lease.FenceTimer;
 import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
@@ -61,6 +62,7 @@ public final class LeaseGuard implements Guardian {
     private final CpuLimitWatch cpuLimit;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
     private final Promises promises = new Promises(System.nanoTime());
+    private final FenceTimer fences = new FenceTimer();
     private Optional<Lines.Registration> leases = Optional.empty();
     private Consumer<AgentNote> notes = note -> {};
     private Optional<Rhythm> telling = Optional.empty();
@@ -142,6 +144,7 @@ public final class LeaseGuard implements Guardian {
 
     private void seen(NodeView view) {
         boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
+        fences.onView(view, System.nanoTime());
         boolean lacksData = view.keys() == 0 || data.isOlder(view.runId());
         step(new LeaseEvent.NodeSeen(view.id(), view.runId(), primary, view.fenced(), lacksData));
     }
@@ -153,6 +156,7 @@ public final class LeaseGuard implements Guardian {
             if (!ofFormerGroup && grant.sentNanos() > releasedNanos) {
                 obeyed(grant.term());
                 settings.inCharge(true);
+                fences.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
             }
         } catch (MalformedEncodingException e) {
@@ -230,6 +234,8 @@ public final class LeaseGuard implements Guardian {
         releasedNanos = System.nanoTime();
         vertx.cancelTimer(timer);
         keeper = new LeaseKeeper(LeaseTiming.defaults());
+        // The new keeper guards nothing, but has to notice a restart before a repeated release.
+        node.state().view().ifPresent(this::seen);
     }
 
     private void step(LeaseEvent event) {
@@ -245,6 +251,7 @@ public final class LeaseGuard implements Guardian {
             ask.endorsers().forEach(endorser -> ask(ask, endorser));
         } else if (effect instanceof LeaseEffect.Fence) {
             LOG.warn("The node has neither a lease nor the endorsement of all its replicas' agents: it is fenced");
+            fences.onLeaseExpired();
             fence();
         } else if (effect instanceof LeaseEffect.Refence) {
             refence();
@@ -283,7 +290,8 @@ public final class LeaseGuard implements Guardian {
                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
                 obeyed,
-                cpuLimit.millis()));
+                cpuLimit.millis(),
+                fences.takeForNote()));
     }
 
     private void wakeAt(long nanos) {

@@ -1,16 +1,16 @@
 package io.slotkeeper.agent.health;
 
-import java.util.stream.LongStream;
-import java.time.Duration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.OrderType;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 /** The agent's meters. Safe for any thread. */
 public final class AgentMetrics {

@@ -4,8 +4,10 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.WriteObstacle;
+import io.slotkeeper.core.resp.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What a node is asked about its condition, and what its answers mean. The server applies the same rules to its clients. Pure. */
@@ -26,7 +30,11 @@ final class ConditionQuestions {
             NodeRequests.of("INFO", "memory"),
             NodeRequests.INFO_REPLICATION,
             NodeRequests.configGet("stop-writes-on-bgsave-error"),
-            NodeRequests.configGet("save"));
+            NodeRequests.configGet("save"),
+            NodeRequests.INFO_KEYSPACE,
+            NodeRequests.configGet("bind"),
+            NodeRequests.configGet("protected-mode"),
+            NodeRequests.configGet("*port"));
 
     /** What no replication and no gossip brings to other nodes. */
     static final List<Request> BELONGINGS =
@@ -38,6 +46,7 @@ final class ConditionQuestions {
     private static final String NAME = "library_name";
     private static final String CODE = "library_code";
     private static final int ACL_NAME = 1;
+    private static final Pattern KEYS_WITH_TTL = Pattern.compile(",expires=[1-9]");
 
     private ConditionQuestions() {}
 
@@ -67,9 +76,30 @@ final class ConditionQuestions {
         InfoReply memory = InfoReply.parse(replies.get(2).text());
         long most = memory.number("maxmemory", 0);
         long counted = memory.number("used_memory", 0) - memory.number("mem_not_counted_for_evict", 0);
-        return most > 0 && counted > most && memory.text("maxmemory_policy").equals("noeviction")
+        return most > 0
+                        && counted > most
+                        && !canEvict(
+                                memory.text("maxmemory_policy"), replies.get(6).text())
                 ? Optional.of(WriteObstacle.MEMORY_FULL)
                 : Optional.empty();
+    }
+
+    /** A volatile policy evicts only keys with a TTL. */
+    private static boolean canEvict(String policy, String keyspace) {
+        if (policy.startsWith("volatile-")) {
+            return KEYS_WITH_TTL.matcher(keyspace).find();
+        }
+        return policy.startsWith("allkeys-") && Keyspace.parse(keyspace).keys() > 0;
+    }
+
+    /** The {@code bind} setting among the answers to {@link #OBSTACLES}. */
+    static String bind(List<NodeReply> replies) {
+        return setting(replies.get(7));
+    }
+
+    /** The other settings among those answers that decide which connections are accepted. */
+    static String admission(List<NodeReply> replies) {
+        return setting(replies.get(8)) + new TreeMap<>(replies.get(9).fields());
     }
 
     private static String setting(NodeReply reply) {
@@ -78,15 +108,24 @@ final class ConditionQuestions {
 
     /** The first answer to {@link #BELONGINGS}; absent when the agent's user may not read it. */
     static Optional<Map<String, String>> users(NodeReply reply) {
+        // Passwords stand in the order in which they were added.
+        return users(reply, line -> Arrays.stream(line.split(" ", -1)).sorted().collect(Collectors.joining(" ")));
+    }
+
+    /** The same, by what the rules mean. */
+    static Optional<Map<String, String>> userRules(NodeReply reply) {
+        return users(reply, AclRules::canonical);
+    }
+
+    private static Optional<Map<String, String>> users(NodeReply reply, UnaryOperator<String> normalize) {
         if (reply.isError()) {
             return Optional.empty();
         }
         Map<String, String> users = new TreeMap<>();
-        for (int i = 0; i < reply.size(); i++) {
-            String[] words = reply.element(i).text().split(" ", -1);
+        for (NodeReply line : reply.elements()) {
+            String[] words = line.text().split(" ", -1);
             if (words.length > ACL_NAME) {
-                // Passwords stand in the order in which they were added.
-                users.put(words[ACL_NAME], digest(Arrays.stream(words).sorted().collect(Collectors.joining(" "))));
+                users.put(words[ACL_NAME], digest(normalize.apply(line.text())));
             }
         }
         return Optional.of(users);

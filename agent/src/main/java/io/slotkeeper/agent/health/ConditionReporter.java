@@ -1,9 +1,14 @@
 package io.slotkeeper.agent.health;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.boot.BootGuardWatch;
 import io.slotkeeper.agent.declare.DeclaredKeeper;
-import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -12,6 +17,7 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +40,16 @@ public final class ConditionReporter {
 
     private final Vertx vertx;
     private final Lines lines;
-    private final NodeCommands node;
-    private final Supplier<NodeState> state;
+    private final NodeWatch node;
+    private final SideConnection side;
+    private final AdmissionProbe admission;
+    private final PauseProbe pause;
+    private final BootGuardWatch boot;
     private final Supplier<AgentIdentity> identity;
     private final DeclaredKeeper declared;
     private Optional<Map<String, String>> users = Optional.empty();
+    private Optional<Map<String, String>> userRules = Optional.empty();
+    private List<String> aclLines = List.of();
     private Optional<Map<String, String>> libraries = Optional.empty();
     private Optional<NodeCondition> told = Optional.empty();
     private long startedNanos;
@@ -50,32 +61,45 @@ public final class ConditionReporter {
     public ConditionReporter(
             Vertx vertx,
             Lines lines,
-            NodeCommands node,
-            Supplier<NodeState> state,
+            AgentOptions options,
+            NodeWatch node,
+            NodeSettings settings,
             Supplier<AgentIdentity> identity,
             DeclaredKeeper declared) {
         this.declared = declared;
         this.vertx = vertx;
         this.lines = lines;
         this.node = node;
-        this.state = state;
+        this.side = new SideConnection(vertx, options);
+        this.admission = new AdmissionProbe(vertx, options);
+        this.pause = new PauseProbe(side);
+        this.boot = new BootGuardWatch(side, node.process(), settings);
         this.identity = identity;
     }
 
     public void start() {
         startedNanos = System.nanoTime();
+        // A coordinator that has just started must not call a node ready that refuses its clients.
+        lines.watch(AddressNames.CONDITIONS, () -> told.ifPresent(this::send));
         rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
     }
 
-    public void stop() {
+    public Future<Void> stop() {
         rhythm.ifPresent(Rhythm::stop);
+        admission.stop();
+        return side.close();
     }
 
     private void look() {
-        NodeState now = state.get();
-        if (asking || now.process() != ProcessState.UP || now.problem() != NodeProblem.NONE) {
+        NodeState now = node.state();
+        if (asking
+                || now.process() != ProcessState.UP
+                || now.problem() != NodeProblem.NONE
+                || node.server().isEmpty()) {
             return;
         }
+        ServerProcess server = node.server().get();
+        boot.check(server);
         asking = true;
         declared.look();
         boolean large =
@@ -85,24 +109,45 @@ public final class ConditionReporter {
             node.run(ConditionQuestions.BELONGINGS).onSuccess(this::belongings);
         }
         node.run(ConditionQuestions.OBSTACLES)
-                .onSuccess(replies -> tell(ConditionQuestions.obstacle(replies)))
+                .onSuccess(replies -> tell(server, obstacle(server, replies)))
                 .onComplete(done -> asking = false);
     }
 
     private void belongings(List<NodeReply> replies) {
-        users = ConditionQuestions.users(replies.get(0));
+        List<String> acl =
+                replies.get(0).elements().stream().map(NodeReply::text).toList();
+        if (!acl.equals(aclLines)) {
+            aclLines = acl;
+            users = ConditionQuestions.users(replies.get(0));
+            userRules = ConditionQuestions.userRules(replies.get(0));
+        }
         libraries = ConditionQuestions.libraries(replies.get(1));
     }
 
-    private void tell(Optional<WriteObstacle> obstacle) {
+    private Optional<WriteObstacle> obstacle(ServerProcess server, List<NodeReply> replies) {
+        // Protected mode applies only while the default user has no password.
+        String defaultUser = users.map(all -> all.get("default")).orElse("");
+        admission.check(
+                ConditionQuestions.bind(replies), server.runId() + defaultUser + ConditionQuestions.admission(replies));
+        Optional<WriteObstacle> paused = pause.check();
+        return ConditionQuestions.obstacle(replies).or(admission::obstacle).or(() -> paused);
+    }
+
+    private void send(NodeCondition condition) {
+        lines.send(AddressNames.CONDITIONS, condition.encode());
+    }
+
+    private void tell(ServerProcess server, Optional<WriteObstacle> obstacle) {
         AgentIdentity self = identity.get();
         NodeCondition condition =
-                declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries));
+                declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
+                        .withUserRules(userRules)
+                        .withProcess(server.release(), boot.guard()));
         long now = System.nanoTime();
         if (!told.equals(Optional.of(condition)) || now - toldNanos > TELL_NANOS || now - startedNanos < NEW_NANOS) {
             told = Optional.of(condition);
             toldNanos = now;
-            lines.send(AddressNames.CONDITIONS, condition.encode());
+            send(condition);
         }
     }
 }

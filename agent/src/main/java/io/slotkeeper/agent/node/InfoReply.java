@@ -142,6 +142,11 @@ public final class InfoReply {
         return false;
     }
 
+    /** INFO replication: a replica, or a tool that acts as one, is waiting for an RDB. */
+    boolean hasWaitingReplica() {
+        return lines.contains("state=wait_bgsave");
+    }
+
     private int inTime(boolean followers) {
         int count = 0;
         for (int i = 0; has("slave" + i); i++) {

@@ -2,6 +2,8 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -9,6 +11,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Redundancy;
 import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.resp.Keyspace;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +30,7 @@ public final class NodeProbe {
         /** The node's view of the cluster too: when it may have changed, after commands, and every second. */
         FULL(8),
         /** The process too: on a new connection. */
-        CONNECT(9);
+        CONNECT(12);
 
         private final int requests;
 
@@ -46,14 +49,16 @@ public final class NodeProbe {
             NodeRequests.configGet("min-replicas-*"),
             NodeRequests.configGet("repl*"),
             NodeRequests.configGet("cluster-*"),
-            NodeRequests.of("INFO", "server"));
-    private static final long FRESH_SECONDS = 60;
-    private static final int HELD_SECONDS = 600;
+            NodeRequests.of("INFO", "server"),
+            NodeRequests.of("INFO", "commandstats"),
+            NodeRequests.configGet("logfile"),
+            NodeRequests.configGet("dir"));
 
     private final NodeSettings settings;
     private final CopiedAddress copiedAddress = new CopiedAddress();
     private InfoReply replication = InfoReply.parse("");
-    private InfoReply server = InfoReply.parse("");
+    private final ProcessStart start = new ProcessStart();
+    private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
     private InfoReply cluster = InfoReply.parse("");
     private Optional<ClusterNodesReply> nodes = Optional.empty();
@@ -77,7 +82,6 @@ public final class NodeProbe {
     /** It is being told. */
     private boolean holding;
 
-    private boolean sawOtherRun;
     private String knownRun = "";
     /** The process was a primary when it was first seen, soon after its start, and has copied no other data since. */
     private boolean holdsWhatItRead;
@@ -137,39 +141,55 @@ public final class NodeProbe {
             return false;
         }
         mayNeedHold = false;
-        holding = mayOverwriteReplicas();
+        holding = mayOverwriteReplicas() || hasInheritedGuard();
         return holding;
     }
 
     /** The node has answered that, or is lost; questions that were asked before it have been answered too. */
     void holdEnded() {
         syncHeld |= holding;
+        config = holding ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config;
         holding = false;
     }
 
     /** A primary with slots whose process has just started, from whatever is on its disk. */
     private boolean mayOverwriteReplicas() {
-        boolean fresh = sawOtherRun || server.number("uptime_in_seconds", Long.MAX_VALUE) < FRESH_SECONDS;
-        return fresh
+        return start.isRecent()
                 && replication.isPrimary()
                 && (!syncHeld || feedsAtOnce)
                 && nodes.filter(n -> !n.myself().slots().isEmpty()).isPresent();
     }
 
+    /** CONFIG REWRITE has saved a guard state of an earlier process, which says nothing about the data of this one. */
+    private boolean hasInheritedGuard() {
+        SyncGuard guard = SyncGuard.of(config.syncDelaySeconds());
+        return start.hasBootSettings() && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED);
+    }
+
+    /** The server process, once it has answered everything. */
+    Optional<ServerProcess> process() {
+        return process;
+    }
+
+    /** A client has asked this node for an RDB and has not received it yet. */
+    boolean isSyncRequested() {
+        return replication.hasWaitingReplica();
+    }
+
     /** Seen with Valkey 9.0 and 9.1. */
     boolean announcesAfterTransaction() {
-        return server.isValkey()
-                && ServerVersion.parse(server.text("valkey_version")).atLeast(9, 0);
+        return start.server().isValkey()
+                && ServerVersion.parse(start.server().text("valkey_version")).atLeast(9, 0);
     }
 
     /** What the node said of its process on this connection. */
     Optional<NodeProcess.Introduction> introduction() {
-        return introduced && server.has("run_id")
+        return introduced && start.server().has("run_id")
                 ? Optional.of(new NodeProcess.Introduction(
-                        server.text("run_id"),
-                        server.number("process_id", 0),
-                        (int) server.number("tcp_port", 0),
-                        server.number("uptime_in_seconds", 0)))
+                        start.server().text("run_id"),
+                        start.server().number("process_id", 0),
+                        (int) start.server().number("tcp_port", 0),
+                        start.server().number("uptime_in_seconds", 0)))
                 : Optional.empty();
     }
 
@@ -201,7 +221,10 @@ public final class NodeProbe {
 
     private ProbeOutcome readAll(List<NodeReply> replies) {
         if (replies.size() >= Depth.CONNECT.requests) {
-            readServer(InfoReply.parse(replies.get(8).text()));
+            start.onGreeting(
+                    InfoReply.parse(replies.get(8).text()),
+                    InfoReply.parse(replies.get(9).text()));
+            introduced = true;
             unusable = serverProblem().or(() -> configProblem(replies));
         }
         if (!introduced) {
@@ -227,27 +250,34 @@ public final class NodeProbe {
             readConfig(settingsAmong(replies));
             followed = listsOtherAddresses
                     ? all.myself().primary()
-                    : copiedAddress.followed(all, replication, server.isValkey());
+                    : copiedAddress.followed(all, replication, start.server().isValkey());
         }
         if (replies.size() >= Depth.CONNECT.requests) {
-            mayNeedHold = mayOverwriteReplicas();
+            mayNeedHold = mayOverwriteReplicas() || hasInheritedGuard();
+            noteProcess(replies.get(10), replies.get(11));
         }
         return dataWithoutSlots() ? ProbeOutcome.unusable(NodeProblem.DATA_WITHOUT_SLOTS, true) : ProbeOutcome.UP;
     }
 
-    private void readServer(InfoReply reply) {
-        String before = server.text("run_id");
-        sawOtherRun = !before.isEmpty() && !before.equals(reply.text("run_id"));
-        server = reply;
-        introduced = true;
+    private void noteProcess(NodeReply logFile, NodeReply directory) {
+        if (process.filter(known -> known.runId().equals(knownRun)).isPresent()) {
+            return;
+        }
+        boolean guarded = fenced && syncHeld && !feedsAtOnce;
+        BootGuard guard = guarded ? BootGuard.PRESENT : BootGuard.MISSING;
+        process = Optional.of(ServerProcess.of(
+                start.server(),
+                directory.fields().getOrDefault("dir", ""),
+                logFile.fields().getOrDefault("logfile", ""),
+                start.hasBootSettings() ? guard : BootGuard.UNKNOWN));
     }
 
     /** A replica that is promoted has a second history too, of which it lacks nothing. */
     private void noteRole() {
-        boolean justStarted = sawOtherRun || server.number("uptime_in_seconds", Long.MAX_VALUE) < FRESH_SECONDS;
-        if (!server.text("run_id").equals(knownRun)) {
-            knownRun = server.text("run_id");
-            holdsWhatItRead = justStarted && replication.isPrimary();
+
+        if (!start.server().text("run_id").equals(knownRun)) {
+            knownRun = start.server().text("run_id");
+            holdsWhatItRead = start.isRecent() && replication.isPrimary();
         }
     }
 
@@ -258,12 +288,12 @@ public final class NodeProbe {
                 told.put(reply.element(i).text(), reply.element(i + 1).text());
             }
         }
-        String minReplicas = told.getOrDefault(NodeSettings.MIN_REPLICAS, "");
+        String minReplicas = told.getOrDefault(FenceValue.SETTING, "");
         String maxLag = told.getOrDefault(NodeSettings.MAX_LAG, "");
-        fenced = NodeSettings.isFence(minReplicas) && !NodeSettings.isOff(maxLag);
+        fenced = FenceValue.isFence(minReplicas) && !NodeSettings.isOff(maxLag);
         settings.noteMinReplicas(minReplicas);
         settings.noteMaxLag(maxLag);
-        told.put(NodeSettings.MIN_REPLICAS, Integer.toString(settings.requiredReplicas()));
+        told.put(FenceValue.SETTING, Integer.toString(settings.requiredReplicas()));
         settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
         config = NodeConfig.of(told);
         listsOtherAddresses = !told.getOrDefault("cluster-announce-client-ipv4", "")
@@ -273,18 +303,16 @@ public final class NodeProbe {
         if (asRequired) {
             settings.inCharge(true);
         }
-        // Any delay that nobody would choose to collect replicas counts, whoever set it; but that of a fence ends with
-        // the fence.
-        syncHeld = config.syncDelaySeconds() >= HELD_SECONDS && config.syncDelaySeconds() != NodeConfig.DELAY_OF_FENCED;
+        syncHeld = SyncGuard.of(config.syncDelaySeconds()).awaitsLeader();
         feedsAtOnce = !config.disklessSync()
                 || !told.getOrDefault(NodeSettings.SYNC_AT_ONCE, "0").equals("0");
     }
 
     private Optional<NodeProblem> serverProblem() {
-        if (!server.has("redis_version") || !server.has("run_id")) {
+        if (!start.server().has("redis_version") || !start.server().has("run_id")) {
             return Optional.of(NodeProblem.NOT_REDIS);
         }
-        return ServerVersion.parse(server.text("redis_version")).isAtLeast(ServerVersion.EARLIEST)
+        return ServerVersion.parse(start.server().text("redis_version")).isAtLeast(ServerVersion.EARLIEST)
                 ? Optional.empty()
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
@@ -293,10 +321,16 @@ public final class NodeProbe {
         return replies.subList(5, Depth.FULL.requests);
     }
 
-    /** A node whose CONFIG is renamed cannot be fenced. Not a problem with a name of its own, which earlier leaders could not read. */
+    /**
+     * A node whose CONFIG is renamed cannot be fenced, and Valkey in Raft mode elects primaries by itself. Neither has a problem name of its own,
+     * which earlier leaders could not read.
+     */
     private static Optional<NodeProblem> configProblem(List<NodeReply> replies) {
-        return settingsAmong(replies).stream().anyMatch(NodeReply::isError)
-                ? Optional.of(NodeProblem.NO_PERMISSION)
+        if (settingsAmong(replies).stream().anyMatch(NodeReply::isError)) {
+            return Optional.of(NodeProblem.NO_PERMISSION);
+        }
+        return "raft".equalsIgnoreCase(replies.get(7).fields().get("cluster-protocol"))
+                ? Optional.of(NodeProblem.UNSUPPORTED_VERSION)
                 : Optional.empty();
     }
 
@@ -327,7 +361,7 @@ public final class NodeProbe {
 
     /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
     private long offset() {
-        boolean forgets = keys > 0 && server.text("redis_version").startsWith("6.");
+        boolean forgets = keys > 0 && start.server().text("redis_version").startsWith("6.");
         return forgets ? Math.max(replication.offset(), replication.ownOffset()) : replication.offset();
     }
 
@@ -336,8 +370,8 @@ public final class NodeProbe {
         boolean primary = replication.isPrimary();
         return new NodeView(
                 self.id(),
-                server.text("run_id"),
-                server.text("redis_version"),
+                start.server().text("run_id"),
+                start.server().text("redis_version"),
                 primary ? NodeRole.PRIMARY : NodeRole.REPLICA,
                 primary ? Optional.empty() : followed,
                 replication.text("master_replid"),
@@ -353,8 +387,8 @@ public final class NodeProbe {
                 cluster.text("cluster_state").equals("ok"),
                 fenced,
                 syncHeld || holding,
-                settings.isConfigured(server.text("run_id")) && asRequired,
-                config,
+                settings.isConfigured(start.server().text("run_id")) && asRequired,
+                holding ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,
                 new Redundancy(settings.requiredReplicas(), replication.replicasInTime()),
                 resumed());
     }

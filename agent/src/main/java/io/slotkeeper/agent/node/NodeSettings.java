@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +13,9 @@ import java.util.regex.Pattern;
  * values are passwords, so this prints none.
  */
 public final class NodeSettings {
-    /** From {@link #LEAST_FENCE} on it makes a primary refuse writes: no shard has so many replicas. */
-    public static final String MIN_REPLICAS = "min-replicas-to-write";
+    /** Also stores the fence, see {@link FenceValue}. */
+    public static final String MIN_REPLICAS = FenceValue.SETTING;
+
     /** Seconds since a replica was heard, after which it does not count as one. */
     public static final String MAX_LAG = "min-replicas-max-lag";
     /** Its value under {@code write-safety strict}: the least that there is. */
@@ -20,15 +23,9 @@ public final class NodeSettings {
     /** How long a silent node counts as there, for the others. */
     public static final String NODE_TIMEOUT = "cluster-node-timeout";
     /** Seconds that a primary collects replicas before it feeds them a full copy. */
-    public static final String SYNC_DELAY = "repl-diskless-sync-delay";
+    public static final String SYNC_DELAY = SyncGuard.SETTING;
     /** How many waiting replicas end that time; 0 for none. Since Redis 7.0. */
     public static final String SYNC_AT_ONCE = "repl-diskless-sync-max-replicas";
-    /** Longer than any process runs; a jump of the wall clock, by which Redis counts, does not end it either. */
-    public static final String NO_SYNC = "999999999";
-    /** Values from this on are fences: 255 less the value before, so that the node itself remembers it. */
-    private static final int LEAST_FENCE = 200;
-
-    private static final int FENCE = 255;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
@@ -42,7 +39,7 @@ public final class NodeSettings {
     private boolean inCharge;
 
     /** Whether a process of the node has had a lease, or all settings that Slotkeeper needs, and the node was not handed back since. */
-    boolean isInCharge() {
+    public boolean isInCharge() {
         return inCharge;
     }
 
@@ -104,13 +101,7 @@ public final class NodeSettings {
 
     /** The value that fences the node and from which the value before can be told, whoever reads it. */
     public String fenced() {
-        int former = Integer.parseInt(formerMinReplicas);
-        return Integer.toString(Math.max(LEAST_FENCE, FENCE - former));
-    }
-
-    /** Whether a value of {@code min-replicas-to-write} is a fence. */
-    public static boolean isFence(String value) {
-        return NUMBER.matcher(value).matches() && Integer.parseInt(value) >= LEAST_FENCE;
+        return FenceValue.over(requiredReplicas());
     }
 
     /** The value that lifts a fence. */
@@ -131,8 +122,8 @@ public final class NodeSettings {
 
     /** Notes what {@code min-replicas-to-write} is; from a fence the value before it is told. */
     public void noteMinReplicas(String value) {
-        if (isFence(value)) {
-            formerMinReplicas = Integer.toString(Math.max(0, FENCE - Integer.parseInt(value)));
+        if (FenceValue.isFence(value)) {
+            formerMinReplicas = Integer.toString(FenceValue.requiredReplicas(value));
         } else if (NUMBER.matcher(value).matches()) {
             formerMinReplicas = value;
         }

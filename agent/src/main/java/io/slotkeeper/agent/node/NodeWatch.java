@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * event                                              process
  * connection refused                                 GONE
  * connection breaks, or fails otherwise              UNKNOWN
- * the process is seen ending                         GONE
+ * the process is seen ending, or saves its RDB
+ * before it exits                                    GONE
  * the process is seen to have ended                  as if the connection broke
  * probe answered                                     UP, or LOADING when the node says so
  * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
@@ -62,19 +63,18 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final AgentTiming timing;
     private final NodeConnection connection;
     private final NodeProbe probe;
-    private final FencedCopies fencedCopies = new FencedCopies(this);
-    private final SyncGuard syncGuard;
+    private final SyncGuardKeeper syncGuard;
+    private final ShutdownFence shutdown;
     private final NodeProcess osProcess;
     private final EndWatch end;
     private final Listener listener;
     private final Deque<Long> openProbes = new ArrayDeque<>();
     private final Silence silence;
+    private final ProblemLog problems;
     private ProcessState process = ProcessState.UNKNOWN;
-    private NodeProblem problem = NodeProblem.NONE;
+
     private Optional<NodeView> view = Optional.empty();
     private Optional<Long> brokenAt = Optional.empty();
-    /** Why there is no connection; each reason is logged once. */
-    private Optional<ConnectFailure> obstacle = Optional.empty();
 
     /** When the probe was sent that has ended last. */
     private long lastAskedAt;
@@ -98,10 +98,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.timing = options.timing();
         this.listener = listener;
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
+        this.problems = new ProblemLog(vertx, options.redis());
         this.probe = new NodeProbe(settings);
-        this.syncGuard = new SyncGuard(this, options.redis());
+        this.syncGuard = new SyncGuardKeeper(this, options.redis());
         this.osProcess = new NodeProcess(vertx, options.timing(), this::alarmed);
-        this.end = new EndWatch(vertx, osProcess::life, this::died);
+        this.shutdown = new ShutdownFence(this, settings, osProcess, probe::process);
+        this.end = new EndWatch(vertx, shutdown::life, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
@@ -122,14 +124,14 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long silent = silentNanos(now);
         if (end.isEnding(now)) {
             long down = Math.max(silent, end.nanosSinceLook(now));
-            return new NodeState(ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problem, view);
+            return new NodeState(ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problems.problem(), view);
         }
         boolean hangs = silent >= timing.hangAfter().toNanos();
         return new NodeState(
                 hangs ? judge(silent, now) : process,
                 brokenAt.map(at -> Math.max(1, (now - at) / 1000)).orElse(0L),
                 silent / 1000,
-                problem,
+                problems.problem(),
                 view);
     }
 
@@ -185,11 +187,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             return Future.succeededFuture();
         }
         if (!connection.isOpen()
-                || (problem != NodeProblem.NONE
+                || (problems.problem() != NodeProblem.NONE
                         && now - fullProbeAt < timing.retry().toNanos())) {
             return Future.succeededFuture();
         }
-        Future<Void> done = greeted && problem == NodeProblem.NONE ? ask(depth(now)) : greet();
+        Future<Void> done = greeted && problems.problem() == NodeProblem.NONE ? ask(depth(now)) : greet();
         end.expect(done);
         // A lost connection is told by broken(); the next report says it.
         return done.otherwiseEmpty();
@@ -227,7 +229,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
         if (outcome.complete()) {
             if (probe.claimHold()) {
-                syncGuard.hold().onComplete(answered -> probe.holdEnded());
+                syncGuard.markUnverified().onComplete(answered -> probe.holdEnded());
             }
             Optional<Long> digest = view.map(NodeView::viewDigest);
             view = probe.view();
@@ -236,13 +238,13 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                 unsettledAt = System.nanoTime();
             }
         }
-        notice(outcome.problem());
+        problems.onProblem(outcome.problem());
         listener.stateRead();
         // After the listener, which sets a fence again that was lifted by hand.
         if (outcome.complete()
                 && probeReplies.size()
                         == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
-            view.ifPresent(fencedCopies::seen);
+            view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
         return outcome;
     }
@@ -263,7 +265,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         listener.connected();
         end.connected();
         silence.ended();
-        obstacle = Optional.empty();
+        problems.onConnected();
         process = ProcessState.UNKNOWN;
         answered = false;
         greeted = false;
@@ -287,7 +289,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             brokenAt = Optional.of(System.nanoTime());
         }
         if (!answered && view.isEmpty()) {
-            notice(NodeProblem.NOT_REDIS);
+            problems.onProblem(NodeProblem.NOT_REDIS);
         }
         LOG.debug("The connection to the node at {} broke", options.redis());
     }
@@ -304,22 +306,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
         // A server that was Redis before may refuse a connection too, for example when it has too many clients.
         if (failure == ConnectFailure.GARBAGE && view.isEmpty()) {
-            notice(NodeProblem.NOT_REDIS);
+            problems.onProblem(NodeProblem.NOT_REDIS);
         }
         listener.stateRead();
-        if (obstacle.filter(failure::equals).isEmpty()) {
-            obstacle = Optional.of(failure);
-            // A failover goes first.
-            vertx.setTimer(
-                    NodeConnection.FAILOVER_MILLIS,
-                    calm -> LOG.info(
-                            "The node at {} cannot be reached ({}): {}", options.redis(), failure, reason(cause)));
-        }
-    }
-
-    /** What is wrong with a certificate stands in the innermost one. */
-    private static String reason(Throwable failure) {
-        return failure.getCause() == null ? failure.getMessage() : reason(failure.getCause());
+        problems.onConnectFailed(failure, cause);
     }
 
     private Future<Void> greet() {
@@ -377,6 +367,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return osProcess;
     }
 
+    /** What the server reported about its process; empty before it has answered. */
+    public Optional<ServerProcess> server() {
+        return probe.process();
+    }
+
     private long silentNanos(long now) {
         long since = silence.since(openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst());
         return since == 0 ? 0 : silence.nanos(since, now);
@@ -396,21 +391,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     private void replaceIfDead(long now) {
         if (!silence.isPutOff()
+                && !end.isEnding(now)
                 && silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
             silence.abandoned(openProbes.getFirst());
             connection.replace();
         }
-    }
-
-    private void notice(NodeProblem found) {
-        if (found == problem) {
-            return;
-        }
-        if (found == NodeProblem.NONE) {
-            LOG.info("The node at {} can be used now", options.redis());
-        } else {
-            LOG.error("The node at {} cannot be used: {}", options.redis(), found.text());
-        }
-        problem = found;
     }
 }

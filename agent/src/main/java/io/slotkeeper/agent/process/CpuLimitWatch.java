@@ -1,18 +1,28 @@
 package io.slotkeeper.agent.process;
 
+import io.slotkeeper.core.lease.CpuShare;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 
-/** Knows the agent's own processor limit, which may change while it runs. All on the agent's event loop; files are read on a worker. */
+/**
+ * Knows how much CPU the agent can count on: the lower of its control group's limit and its share on a contended host. Both change while it runs. All on
+ * the agent's event loop; files are read on a worker.
+ */
 public final class CpuLimitWatch {
     private static final long USUALLY_NANOS = 10_000_000_000L;
     private static final long SOONEST_NANOS = 100_000_000;
+    private static final long WHILE_LIMITED_NANOS = 1_000_000_000;
 
     private final Vertx vertx;
     private final Runnable changed;
     private final CpuQuota quota = new CpuQuota(Path.of("/"));
+    private final RunQueue runQueue = new RunQueue(Path.of("/"));
+    private final CpuShare share = new CpuShare();
     private long lookedNanos = System.nanoTime() - USUALLY_NANOS;
     private long millis;
+
+    private record Reading(long quotaMillis, double runnablePerCore) {}
 
     public CpuLimitWatch(Vertx vertx, Runnable changed) {
         this.vertx = vertx;
@@ -27,17 +37,29 @@ public final class CpuLimitWatch {
     /**
      * Looks again if that is due.
      *
-     * @param heldUp the agent was just run late: a limit may have set in
+     * @param heldUp the agent was just run late: a limit or contention may have set in
      */
     public void look(boolean heldUp) {
         long now = System.nanoTime();
-        if (now - lookedNanos >= (heldUp && millis == 0 ? SOONEST_NANOS : USUALLY_NANOS)) {
+        if (now - lookedNanos >= intervalNanos(heldUp)) {
             lookedNanos = now;
-            vertx.executeBlocking(quota::millis, false).onSuccess(this::found);
+            vertx.executeBlocking(() -> new Reading(quota.millis(), runQueue.runnablePerCore()), false)
+                    .onSuccess(this::found);
         }
     }
 
-    private void found(long limit) {
+    private long intervalNanos(boolean heldUp) {
+        if (share.isUnsettled() || (heldUp && millis == 0)) {
+            return SOONEST_NANOS;
+        }
+        return heldUp ? WHILE_LIMITED_NANOS : USUALLY_NANOS;
+    }
+
+    private void found(Reading reading) {
+        long limit = LongStream.of(reading.quotaMillis, share.sample(reading.runnablePerCore, System.nanoTime()))
+                .filter(each -> each > 0)
+                .min()
+                .orElse(0);
         if (limit != millis) {
             millis = limit;
             changed.run();

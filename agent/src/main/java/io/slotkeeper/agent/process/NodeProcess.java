@@ -42,7 +42,7 @@ public final class NodeProcess {
     private boolean sampling;
 
     /** A process that was recognised. */
-    private record Found(String runId, ProcessHandle handle, long startTicks) {}
+    private record Found(String runId, ProcessHandle handle, long startTicks, WaitingTime waiting) {}
 
     /**
      * What a node says of its process.
@@ -127,7 +127,7 @@ public final class NodeProcess {
             return Optional.empty();
         }
         return ProcessStat.parse(read(node.pid(), "stat"))
-                .map(stat -> new Found(node.runId(), handle.get(), stat.startTicks()));
+                .map(stat -> new Found(node.runId(), handle.get(), stat.startTicks(), new WaitingTime()));
     }
 
     private static boolean fits(ProcessHandle process, Introduction node) {
@@ -198,8 +198,27 @@ public final class NodeProcess {
     public Future<Long> waitedNanos(String runId) {
         return of(runId)
                 .compose(process ->
-                        vertx.executeBlocking(() -> WaitingTime.parse(read(process.handle.pid(), "schedstat")), false))
+                        vertx.executeBlocking(() -> schedule(process), false).map(process.waiting::update))
                 .otherwise(0L);
+    }
+
+    private static WaitingTime.Sample schedule(Found process) throws IOException {
+        boolean runnable = stat(process).filter(stat -> stat.state() == 'R').isPresent();
+        return WaitingTime.Sample.parse(read(process.handle.pid(), "schedstat"), runnable, System.nanoTime());
+    }
+
+    /** Blocking work on the files of a process. */
+    public interface Inspection<T> {
+        T of(ProcessFiles files) throws IOException;
+    }
+
+    /** Runs it on a worker. Fails if the agent does not see the process of that run. */
+    public <T> Future<T> inspect(String runId, Inspection<T> inspection) {
+        return of(runId).compose(process -> {
+            long pid = process.handle.pid();
+            return vertx.executeBlocking(
+                    () -> inspection.of(new ProcessFiles(pid, PROC.resolve(Long.toString(pid)))), false);
+        });
     }
 
     /** The node answers. */

@@ -50,7 +50,10 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
             int port = FreePorts.reserve();
             servers.add(new RedisServer(
                     layout.binary(),
-                    site.place(RedisServerOptions.in(directory.path().resolve("redis-" + port), port), i)));
+                    site.place(
+                            RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
+                                    .withBootGuard(true),
+                            i)));
         }
         GroupContender contender = new GroupContender(layout, site, directory, coordinators, servers);
         try {

@@ -105,7 +105,8 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
             BenchPorts ports, RedisBinary binary, int count, UnaryOperator<RedisServerOptions> change) {
         for (int i = 0; i < count; i++) {
             int port = ports.redis() + i;
-            RedisServerOptions options = RedisServerOptions.in(directory.path().resolve("redis-" + port), port);
+            RedisServerOptions options = RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
+                    .withBootGuard(true);
             servers.add(new RedisServer(binary, change.apply(options)));
         }
         servers.forEach(RedisServer::start);

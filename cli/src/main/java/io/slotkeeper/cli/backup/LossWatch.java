@@ -1,10 +1,9 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.cli.node.ShardNode;
-import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
@@ -19,8 +18,7 @@ import java.util.Set;
  * server, or to a {@code maxmemory-policy}. Used by one thread.
  */
 public final class LossWatch implements Closeable {
-    private static final Set<String> HELD_BACK =
-            Set.of(NodeSettings.NO_SYNC, Integer.toString(NodeConfig.DELAY_OF_FENCED));
+    private static final Set<SyncGuard> UNSETTLED = Set.of(SyncGuard.UNVERIFIED, SyncGuard.FENCED);
 
     private final RestoreTarget target;
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
@@ -110,8 +108,8 @@ public final class LossWatch implements Closeable {
     /** One that is back before its agent takes writes, which go with it. It holds back copies until its data is compared with its replicas'. */
     private static boolean mayBeReplaced(ShardMap.Shard shard, NodeLink primary) throws IOException {
         return shard.nodes().size() > 1
-                && HELD_BACK.contains(
-                        primary.ask("CONFIG", "GET", NodeSettings.SYNC_DELAY).setting());
+                && UNSETTLED.contains(SyncGuard.parse(
+                        primary.ask("CONFIG", "GET", SyncGuard.SETTING).setting()));
     }
 
     @Override

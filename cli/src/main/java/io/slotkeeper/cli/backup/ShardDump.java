@@ -5,6 +5,7 @@ import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.resp.Keyspace;
 import java.io.Closeable;
@@ -21,10 +22,6 @@ import java.util.concurrent.TimeUnit;
  * begin with this one, and holds back all others again as soon as it has.
  */
 final class ShardDump implements Closeable {
-    private static final String SYNC_DELAY = "repl-diskless-sync-delay";
-    /** Longer than anybody waits: the node holds back copies. */
-    private static final long HELD = 999_999_998;
-
     private static final int CATCH_UP_POLLS = 50;
     private static final long POLL_MILLIS = 100;
 
@@ -105,21 +102,21 @@ final class ShardDump implements Closeable {
         link.ask("REPLCONF", "rdb-only", "1");
         FullCopy.acceptValkeyFormat(link);
         try (NodeLink control = NodeLink.open(link.node(), access)) {
-            String delay = control.require("CONFIG", "GET", SYNC_DELAY).setting();
-            boolean held = delay.matches("[0-9]{1,18}") && Long.parseLong(delay) >= HELD;
+            String delay = control.require("CONFIG", "GET", SyncGuard.SETTING).setting();
+            boolean held = SyncGuard.parse(delay).awaitsLeader();
             if (held && !fromReplica) {
                 throw new IOException(
                         link.node() + " holds back copies until its data has been compared with its replicas':"
                                 + " `slotkeeper status` says what it waits for");
             }
             if (held) {
-                control.require("CONFIG", "SET", SYNC_DELAY, "0");
+                control.require("CONFIG", "SET", SyncGuard.SETTING, SyncGuard.OPEN.value());
             }
             try {
                 copy = FullCopy.begin(link);
             } finally {
                 if (held) {
-                    control.require("CONFIG", "SET", SYNC_DELAY, delay);
+                    control.require("CONFIG", "SET", SyncGuard.SETTING, delay);
                 }
             }
         }

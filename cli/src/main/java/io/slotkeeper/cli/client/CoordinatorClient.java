@@ -1,9 +1,5 @@
 package io.slotkeeper.cli.client;
 
-import java.net.http.HttpResponse;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Comparator;
-import java.util.Set;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.client.Coordinators;
@@ -13,12 +9,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 

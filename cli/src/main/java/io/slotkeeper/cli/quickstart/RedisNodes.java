@@ -49,6 +49,7 @@ final class RedisNodes implements AutoCloseable {
         this.news = news;
         for (Topology.Member member : settings.topology().members()) {
             RedisServerOptions options = RedisServerOptions.in(directory.node(member.port()), member.port())
+                    .withBootGuard(true)
                     .withPersistence(!directory.isTemporary());
             servers.add(new RedisServer(
                     binary,

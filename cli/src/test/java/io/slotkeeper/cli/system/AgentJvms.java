@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.system;
 
-import io.slotkeeper.testkit.net.TestNetwork;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.RedisServerOptions;
+import io.slotkeeper.testkit.net.TestNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.client.FollowedSlots;
+import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.Login;
@@ -331,7 +332,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     private void assertNoneFenced() {
         for (String agent : agents.names()) {
             try (RedisProbe probe = probe(agent)) {
-                assertThat(NodeSettings.isFence(probe.config(NodeSettings.MIN_REPLICAS)))
+                assertThat(FenceValue.isFence(probe.config(NodeSettings.MIN_REPLICAS)))
                         .as("fence of " + agent)
                         .isFalse();
             }

@@ -195,7 +195,7 @@ final class SystemOptions implements Cloneable {
                     .orElse(defaults)
                     .withLine(binary.debugLine())
                     .withPersistence(appendOnly || defaults.persistent());
-            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options;
+            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options.withBootGuard(true);
             RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;

@@ -10,17 +10,21 @@ import java.util.function.Consumer;
 /** Asks who answers at a node's address. */
 final class NodeProber {
     private final RedisPing knock;
+    private final RunIdProbe runIds;
     private final Consumer<ControlEvent> loop;
 
     NodeProber(Vertx vertx, Consumer<ControlEvent> loop) {
         this.knock = new RedisPing(vertx);
+        this.runIds = new RunIdProbe(vertx);
         this.loop = loop;
     }
 
     void probe(Node node) {
-        knock.at(node.host(), node.port(), node.id())
-                .onComplete(
-                        answer -> loop.accept(new ControlEvent.NodeProbed(node.id(), answer)),
-                        failure -> loop.accept(new ControlEvent.NodeProbed(node.id(), Presence.NOBODY)));
+        knock.at(node.host(), node.port(), node.id()).otherwise(Presence.NOBODY).onSuccess(found -> {
+            loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
+            if (found == Presence.ITSELF) {
+                runIds.of(node).onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
+            }
+        });
     }
 }

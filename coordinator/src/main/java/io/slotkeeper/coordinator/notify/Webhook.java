@@ -1,7 +1,5 @@
 package io.slotkeeper.coordinator.notify;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
 import java.io.IOException;
@@ -10,9 +8,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Objects;
 
 /** Posts to the address that a file holds at that moment. The address may bear a secret: messages name its host only. */
@@ -64,7 +64,8 @@ final class Webhook implements Delivery {
         }
         try {
             // The time limit ends with the headers, so nobody waits for the body.
-            HttpResponse<InputStream> response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response =
+                    client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             int status = response.statusCode();
             if (status >= FIRST_REFUSAL) {

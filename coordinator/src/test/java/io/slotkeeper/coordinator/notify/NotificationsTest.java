@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.notify;
 
-import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -115,7 +115,8 @@ class NotificationsTest {
     @Test
     void theLoginInTheUrlIsSentAsBasicAuthorizationAndNeverQuoted() throws Exception {
         answer = exchange -> {
-            posted.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+            posted.add(exchange.getRequestURI() + " "
+                    + exchange.getRequestHeaders().getFirst("Authorization"));
             exchange.sendResponseHeaders(401, -1);
             exchange.close();
         };

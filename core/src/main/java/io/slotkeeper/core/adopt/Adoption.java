@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * TAKING_OVER    always   an era has begun, and every node that runs is configured            IN_CHARGE
  *                release  or not every node is configured in {@link #TAKE_OVER_WITHIN_MILLIS}  HANDING_BACK
  * HANDING_BACK   always   every agent is told to let go, see {@link HandBack}; none is left   OBSERVING
+ *                always   a primary has died or restarted since the request                   TAKING_OVER
  * </pre>
  */
 public final class Adoption {
@@ -217,7 +218,9 @@ public final class Adoption {
 
     private CustodyChanged record(Charge to, List<Shard> shards, String code, String text) {
         SortedMap<NodeId, NodeConfig> former = new TreeMap<>();
-        if (to == Charge.TAKING_OVER) {
+        if (to == Charge.TAKING_OVER && charge() == Charge.HANDING_BACK) {
+            former.putAll(context.custody().former());
+        } else if (to == Charge.TAKING_OVER) {
             sights().forEach(s ->
                     s.view().ifPresent(view -> former.put(s.id(), view.config().toBeRestored())));
         }
@@ -312,7 +315,16 @@ public final class Adoption {
     }
 
     private void handBack() {
-        if (handBack.advance()) {
+        Optional<String> risk = handBack.risk();
+        if (risk.isPresent()) {
+            context.propose(
+                    record(
+                            Charge.TAKING_OVER,
+                            List.of(),
+                            "RELEASE_ABORTED",
+                            "The release is aborted: " + risk.get()
+                                    + ". Slotkeeper manages the cluster again; repeat `slotkeeper release` once it is healthy."));
+        } else if (handBack.advance()) {
             context.propose(record(
                     Charge.OBSERVING,
                     List.of(),
@@ -340,7 +352,7 @@ public final class Adoption {
             }
             chargeSinceNanos = context.now().nanos();
             lastReading = List.of();
-            handBack.forget();
+            handBack.restart(changed.from() == Charge.IN_CHARGE);
             eraBegun = false;
         } else if (record instanceof EraBegun) {
             eraBegun = true;

@@ -3,6 +3,7 @@ package io.slotkeeper.core.adopt;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.record.Custody;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +36,26 @@ final class CustodyTexts {
     static String takeOver(List<NodeSight> sights) {
         return changes(sights, "", sight -> sight.view()
                         .map(view -> view.config().toBeChanged()))
-                + " No redis.conf is changed: docs/adopt.md has the lines that keep the data of a node that restarts.";
+                + " Afterwards add `" + BootGuard.arguments(0)
+                + "` to each server's command line: it protects the data of a node that restarts (docs/adopt.md).";
     }
 
     /** The settings that they will get back. */
     static String release(List<NodeSight> sights, Custody custody) {
         String changes = changes(sights, " back", sight -> sight.view()
                 .map(view -> view.config().changesTo(custody.former(sight.id()).settings())));
-        return "The nodes fail over by themselves from then on." + changes;
+        return "The nodes fail over by themselves from then on." + changes + bootGuards(sights);
+    }
+
+    private static String bootGuards(List<NodeSight> sights) {
+        String guarded = sights.stream()
+                .filter(sight -> sight.bootGuard() == BootGuard.PRESENT)
+                .map(sight -> sight.node().address())
+                .collect(Collectors.joining(", "));
+        return guarded.isEmpty()
+                ? ""
+                : " Remove the boot guard from the command line of " + guarded
+                        + " before the next restart: without Slotkeeper such a node never accepts writes.";
     }
 
     /** Nodes that get the same are named together. */

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.adopt;
 
 import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -10,7 +11,9 @@ import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells the agents of a cluster that is handed back to let go of their nodes. So it does the agent of a node that is down, although it can set
@@ -23,6 +26,9 @@ final class HandBack {
     private final Set<NodeId> underWay = new HashSet<>();
     /** Their agents have had the order, whatever they could do at the node. */
     private final Set<NodeId> told = new HashSet<>();
+
+    /** Primaries that ran, with a replica, when the release began. */
+    private final Set<NodeId> runningPrimaries = new HashSet<>();
 
     HandBack(LoopContext context) {
         this.context = context;
@@ -44,9 +50,35 @@ final class HandBack {
         return done;
     }
 
-    /** The charge has changed: a later release begins anew. */
-    void forget() {
+    /**
+     * The management mode has changed: a later release begins anew.
+     *
+     * @param wasManaged whether Slotkeeper was replacing failed primaries until now
+     */
+    void restart(boolean wasManaged) {
         told.clear();
+        runningPrimaries.clear();
+        if (wasManaged) {
+            shards().filter(shard -> shard.primary().isUp() && shard.anyReplica(NodeSight::isUp))
+                    .forEach(shard -> runningPrimaries.add(shard.primary().id()));
+        }
+    }
+
+    /**
+     * Why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just died, and by then that primary may be back
+     * without its data.
+     */
+    Optional<String> risk() {
+        return shards().map(shard -> shard.primary().isGone()
+                                && runningPrimaries.contains(shard.primary().id())
+                        ? Optional.of(shard.primary().name() + " has failed")
+                        : ReleaseCheck.restartedPrimary(shard))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Stream<ShardView> shards() {
+        return context.state().map().shards().stream().map(context::view);
     }
 
     private boolean needsOrder(NodeSight sight) {
@@ -73,7 +105,8 @@ final class HandBack {
                     shard.id(),
                     context.state().nextElectionEpoch(shard),
                     new Order.Release(former(node)),
-                    Long.MAX_VALUE,
+                    // A release allows full syncs, so it applies only to the process that was checked.
+                    context.deadlineToFeed(node),
                     TIMEOUT_MILLIS,
                     outcome -> answered(node, outcome));
         }

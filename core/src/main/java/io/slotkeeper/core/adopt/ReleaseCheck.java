@@ -38,6 +38,15 @@ final class ReleaseCheck {
         return shards.stream().flatMap(ReleaseCheck::risks).toList();
     }
 
+    /** Why a release that has begun must not go on, as a clause: a primary has restarted since, and would overwrite a replica. */
+    static Optional<String> restartedPrimary(ShardView shard) {
+        return shard.replicas().stream()
+                .filter(replica -> Evidence.mayOverwrite(shard, replica))
+                .map(replica -> shard.primary().name() + " has restarted, and " + replica.name()
+                        + " may hold data that it lacks")
+                .findFirst();
+    }
+
     private static Stream<String> risks(ShardView shard) {
         return shard.replicas().stream().flatMap(replica -> risk(shard, replica).stream());
     }

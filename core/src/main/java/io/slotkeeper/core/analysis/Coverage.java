@@ -2,8 +2,8 @@ package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.Optional;
 
 /**
@@ -130,8 +130,7 @@ public enum Coverage {
     public static boolean isAsGood(NodeSight primary, NodeSight winner) {
         NodeView mine = primary.view().orElseThrow();
         NodeView theirs = winner.view().orElseThrow();
-        return mine.syncHeld()
-                && mine.config().syncDelaySeconds() != NodeConfig.DELAY_OF_ELECTED
+        return mine.syncGuard() == SyncGuard.UNVERIFIED
                 && theirs.isUnproven()
                 && theirs.fenced()
                 && mine.keys() > 0

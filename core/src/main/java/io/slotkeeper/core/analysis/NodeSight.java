@@ -3,6 +3,7 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -10,6 +11,7 @@ import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Objects;
 import java.util.Optional;
@@ -199,5 +201,19 @@ public record NodeSight(
     /** {@code 127.0.0.1:7000 (a1)}. */
     public String name() {
         return node.label();
+    }
+
+    /** The product and version of the server; empty if its agent has not reported them. */
+    public Optional<ServerRelease> release() {
+        return condition.flatMap(NodeCondition::release);
+    }
+
+    public BootGuard bootGuard() {
+        return condition.map(NodeCondition::bootGuard).orElse(BootGuard.UNKNOWN);
+    }
+
+    /** The process runs, but a script or a slow command keeps it from answering, or it is stopped. */
+    public boolean isBlocked() {
+        return isIn(ProcessState.BUSY, ProcessState.SILENT, ProcessState.HUNG);
     }
 }

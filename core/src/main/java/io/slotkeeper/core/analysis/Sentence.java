@@ -2,6 +2,7 @@ package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Sentence {
         return "Primary " + view.primary().name() + " is gone: "
                 + (view.primary().isSupplanted()
                         ? "another node answers at its address."
-                        : "nothing listens at its address.");
+                        : "its process has exited or is shutting down.");
     }
 
     static String primaryKilled(ShardView view) {
@@ -178,8 +179,14 @@ final class Sentence {
         return view.nodes()
                 .filter(NodeSight::isUnusable)
                 .map(node -> node.name() + " cannot be used: "
-                        + node.report().orElseThrow().problem().text() + ".")
+                        + node.report().orElseThrow().problem().text() + "." + keepKeys(view, node))
                 .collect(Collectors.joining(" "));
+    }
+
+    private static String keepKeys(ShardView view, NodeSight node) {
+        boolean stray =
+                node.report().orElseThrow().problem() == NodeProblem.DATA_WITHOUT_SLOTS && !node.equals(view.primary());
+        return stray ? " `slotkeeper remove-replica " + node.node().agent() + "` takes it out with its keys." : "";
     }
 
     static String replicaDown(ShardView view) {
@@ -192,6 +199,13 @@ final class Sentence {
     private static String replicaDown(ShardView view, NodeSight replica) {
         String agent = replica.node().agent();
         String remove = "`slotkeeper remove-replica " + agent + "`";
+        if (replica.isBlocked()) {
+            return "Replica " + replica.name()
+                    + " is running but does not answer. If a script blocks it, run SCRIPT KILL or FUNCTION KILL there."
+                    + (view.primary().isUp() && !view.isPrimaryUnverified()
+                            ? " Otherwise restart it, or take it out with " + remove + "."
+                            : " Do not restart it: it may hold the only copy of the data.");
+        }
         if (!replica.isSupplanted()) {
             return "Replica " + replica.name() + " does not answer. Start it again, or take it out with " + remove
                     + ".";

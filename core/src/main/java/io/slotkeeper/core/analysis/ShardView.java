@@ -3,9 +3,9 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public record ShardView(
      */
     public boolean isPrimaryUnverified() {
         return primary.view()
-                .filter(view -> view.syncHeld() && view.config().syncDelaySeconds() != NodeConfig.DELAY_OF_ELECTED)
+                .filter(view -> view.syncGuard() == SyncGuard.UNVERIFIED)
                 .isPresent();
     }
 

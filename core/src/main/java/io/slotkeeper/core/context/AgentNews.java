@@ -6,6 +6,7 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -32,6 +33,9 @@ public final class AgentNews {
     /** Empty when a condition has changed since they were compared. */
     private Optional<Boolean> alike = Optional.empty();
 
+    /** Empty when a condition has changed since the processes were checked. */
+    private Optional<Boolean> alikeAndGuarded = Optional.empty();
+
     private record Noted(AgentNote note, long atNanos) {}
 
     AgentNews(FailureDetector detector) {
@@ -54,6 +58,7 @@ public final class AgentNews {
         boolean changed = !condition.equals(conditions.put(condition.agent(), condition));
         if (changed) {
             alike = Optional.empty();
+            alikeAndGuarded = Optional.empty();
         }
         return changed;
     }
@@ -62,11 +67,25 @@ public final class AgentNews {
     public boolean areBelongingsAlike() {
         if (alike.isEmpty()) {
             alike = Optional.of(areAlike(NodeCondition::users)
+                    && areAlike(NodeCondition::userRules)
                     && areAlike(NodeCondition::libraries)
                     && conditions.values().stream()
                             .allMatch(told -> told.refusedDeclarations().isEmpty()));
         }
         return alike.get();
+    }
+
+    /** Whether all agents have reported the same server release, and none a missing boot guard. */
+    public boolean areProcessesAlikeAndGuarded() {
+        if (alikeAndGuarded.isEmpty()) {
+            long releases = conditions.values().stream()
+                    .flatMap(condition -> condition.release().stream())
+                    .distinct()
+                    .count();
+            alikeAndGuarded = Optional.of(releases <= 1
+                    && conditions.values().stream().noneMatch(condition -> condition.bootGuard() == BootGuard.MISSING));
+        }
+        return alikeAndGuarded.get();
     }
 
     private boolean areAlike(Function<NodeCondition, Optional<SortedMap<String, String>>> kind) {
@@ -93,6 +112,7 @@ public final class AgentNews {
         dataNanos.remove(agent);
         conditions.remove(agent);
         alike = Optional.empty();
+        alikeAndGuarded = Optional.empty();
         notes.remove(agent);
     }
 

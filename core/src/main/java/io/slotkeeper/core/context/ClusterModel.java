@@ -1,5 +1,6 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.analysis.Continuity;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
@@ -43,6 +44,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final Bans bans = new Bans();
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
+    private final UnreportedRestarts restarts = new UnreportedRestarts();
     /** By shard, for one step, and as long as nothing changes in it: all parts of the loop look at the same shard. */
     private final Map<String, ShardView> views = new HashMap<>();
     /** Nodes of other clusters, by agent. */
@@ -185,9 +187,15 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     /** This coordinator has looked who is at a node's address. */
-    public void probed(NodeId node, Presence found) {
+    public void probed(NodeId node, Presence found, String runId) {
         sightings.probed(node, found, now);
+        restarts.onProbe(node, found, runId, now);
         views.clear();
+    }
+
+    /** Whether a node has restarted since its agent's last heartbeat, as far as probes show. */
+    public Continuity continuity(Node node) {
+        return sessionOf(node).map(last -> restarts.since(last, node.id())).orElse(Continuity.UNKNOWN);
     }
 
     /** The agent of one node has looked who is at the address of another. */

@@ -63,11 +63,15 @@ public sealed interface ControlEvent {
      */
     record CommandLost(long commandId, boolean delivered) implements ControlEvent {}
 
-    /** The leader's own probe of a node ended. */
-    record NodeProbed(NodeId node, Presence found) implements ControlEvent {
+    /**
+     * This coordinator's own probe of a node ended.
+     *
+     * @param runId of the process that answered; empty if it requires a password or TLS
+     */
+    record NodeProbed(NodeId node, Presence found, String runId) implements ControlEvent {
         /** It is known that nobody else is there. */
         public NodeProbed(NodeId node, boolean answered) {
-            this(node, answered ? Presence.ITSELF : Presence.NOBODY);
+            this(node, answered ? Presence.ITSELF : Presence.NOBODY, "");
         }
     }
 

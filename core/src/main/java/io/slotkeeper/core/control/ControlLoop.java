@@ -95,7 +95,7 @@ public final class ControlLoop {
                 leadership.ifPresent(Leadership::stirred);
             }
         } else if (event instanceof ControlEvent.NodeProbed probed) {
-            context.probed(probed.node(), probed.found());
+            context.probed(probed.node(), probed.found(), probed.runId());
         } else if (event instanceof ControlEvent.Published published) {
             context.propose(new PublishTimed(published.shard(), published.epoch(), published.publishMicros()));
         } else if (event instanceof ControlEvent.Requested asked) {

@@ -136,7 +136,10 @@ public record FailoverPlanner(FailoverSettings settings) {
                         + " `slotkeeper resume` ends a pause of all shards, `slotkeeper resume --shard "
                         + view.shard().id() + "` one of this shard.";
             case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best all the same, without what it lacks.";
-            case NO_ELIGIBLE_REPLICA -> " Start " + view.primary().name() + " again." + lastResort(view);
+            case NO_ELIGIBLE_REPLICA ->
+                view.anyReplica(NodeSight::isBlocked)
+                        ? " A blocked replica takes over as soon as it answers."
+                        : " Start " + view.primary().name() + " again." + lastResort(view);
             default -> "";
         };
     }

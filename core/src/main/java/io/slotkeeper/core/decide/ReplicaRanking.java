@@ -3,6 +3,7 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Lineage;
@@ -14,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which replica is promoted: of those that nothing excludes the one with the highest replication offset, then one that takes writes, then the one in
- * the zone with the fewest primaries, then the lowest node id. To take writes comes first while the primary is up with its data. Pure.
+ * Ranks the replicas that nothing excludes: by replication offset, then those that would accept writes, those with the oldest server version, the
+ * zone with the fewest primaries, and the lowest node id. While the primary is up with its data no write is at stake, so accepting writes and the
+ * version come before the offset. Pure.
  *
  * @param view the shard
  * @param maxLagBytes exclude replicas further behind than this
@@ -41,8 +43,10 @@ public record ReplicaRanking(
                 .thenComparing(replica -> view.primary().isUp()
                         && !lastResort
                         && replica.obstacle().isEmpty())
+                .thenComparing(replica -> view.primary().isUp() && !lastResort && servesAllReplicas(replica))
                 .thenComparingLong(NodeSight::offset)
                 .thenComparing(replica -> replica.obstacle().isEmpty())
+                .thenComparing(this::servesAllReplicas)
                 .reversed()
                 .thenComparingInt(r -> primariesByZone.getOrDefault(r.node().zone(), 0))
                 .thenComparing(NodeSight::id);
@@ -50,6 +54,11 @@ public record ReplicaRanking(
                 .filter(replica -> exclusion(replica).isEmpty())
                 .sorted(best)
                 .toList();
+    }
+
+    /** No other replica runs an older server, which could not load a full sync from this one. */
+    private boolean servesAllReplicas(NodeSight candidate) {
+        return VersionSkew.olderThan(view, candidate).stream().allMatch(view.primary()::equals);
     }
 
     private static boolean holdsKeys(NodeSight replica) {

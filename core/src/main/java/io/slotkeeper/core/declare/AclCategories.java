@@ -135,7 +135,8 @@ final class AclCategories {
                 int bit = categoriesByCommand.size();
                 categoriesByCommand.put(word, categories);
                 bits.computeIfAbsent(word, name -> new BitSet()).set(bit);
-                bits.computeIfAbsent(AclRules.container(word), name -> new BitSet()).set(bit);
+                bits.computeIfAbsent(AclRules.container(word), name -> new BitSet())
+                        .set(bit);
             }
             inCommands = !word.startsWith("@");
         }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 
@@ -30,15 +31,14 @@ final class EmptySuccessor {
                         before.role() == NodeRole.PRIMARY && !before.runId().equals(restartedRun))
                 .map(NodeView::keys)
                 .filter(keys -> keys > 0)
-                .ifPresent(
-                        keys -> context.note(
-                                Effect.Note.Level.WARNING,
-                                shard,
-                                "PRIMARY_RESTARTED",
-                                former.label() + " has restarted, and " + candidate.label()
-                                        + " takes over without any key: the "
-                                        + keys + " keys of shard " + shard
-                                        + " are lost unless they were deleted. No replica copies a restarted primary"
-                                        + " whose redis.conf has repl-diskless-sync yes and repl-diskless-sync-delay 999999999."));
+                .ifPresent(keys -> context.note(
+                        Effect.Note.Level.WARNING,
+                        shard,
+                        "PRIMARY_RESTARTED",
+                        former.label() + " has restarted, and " + candidate.label()
+                                + " takes over without any key: the "
+                                + keys + " keys of shard " + shard
+                                + " are lost unless they were deleted. No replica copies a restarted primary"
+                                + " that starts with " + BootGuard.arguments(0) + "."));
     }
 }

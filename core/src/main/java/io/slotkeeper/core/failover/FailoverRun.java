@@ -27,7 +27,7 @@ import java.util.Optional;
  *            its agent is lost, or it has hung for long, and it was never seen gone → give up
  * PROMOTING  another node claims slots: order Fence first; it may be a primary of before that has come back
  *            order Promote;             done → activate; not done → abort; unknown, or promised to the old one → again
- * any time   the candidate reports to be primary → activate; its process is gone, or another one runs → give up
+ * any time   the candidate reports to be primary → activate; it is gone, has restarted or is blocked ({@link CandidateWatch}) → give up
  *            its agent is lost: no Promote was ordered → abort; else see {@link SilentCandidate}
  * give up    a Promote may be on its way: order Report to the candidate, with the next epoch so that no delayed Promote
  *            can follow it; then abort, unless it is primary
@@ -46,13 +46,10 @@ final class FailoverRun extends PromotionRun {
      * first two seconds only, and is fenced only by an agent that lives.
      */
     private static final long WORD_COUNTS_MILLIS = 1500;
-    /** Agents report ten times a second. */
-    private static final long HEARD_WITHIN_MILLIS = 500;
 
     private final Leases leases;
     private final long beganNanos;
-    /** The candidate's process: one that comes after it may have started with older data. */
-    private String candidateRun;
+    private final CandidateWatch watch;
 
     private boolean ordering;
     private boolean sealing;
@@ -78,7 +75,7 @@ final class FailoverRun extends PromotionRun {
         this.leases = leases;
         beganNanos = context.now().nanos();
         lastOrderNanos = beganNanos;
-        candidateRun = times.candidateRun();
+        watch = new CandidateWatch(context, election, shard, times.candidateRun());
         harmlessRun = times.goneRun();
         noteIfGone(context.sight(former));
     }
@@ -105,24 +102,6 @@ final class FailoverRun extends PromotionRun {
         advance();
     }
 
-    /** This leader does not know the process that was chosen, and another one may run by now. The former primary writes no more. */
-    private boolean hasLessThanWhenElected() {
-        NodeSight sight = context.sight(candidate);
-        boolean emptied = election.estimatedLossBytes() >= 0
-                && sight.isUpAs(NodeRole.REPLICA)
-                && sight.view().filter(NodeView::synced).isEmpty();
-        return candidateRun.isEmpty()
-                && (emptied
-                        || hasFormerRestarted()
-                        || (context.sight(former).isGone()
-                                && context.view(shard).lagBytes(sight) > Math.max(0, election.estimatedLossBytes())));
-    }
-
-    /** The loss was estimated before the old primary restarted, so its offset no longer shows what the candidate lacks. */
-    private boolean hasFormerRestarted() {
-        return election.estimatedLossBytes() >= 0 && context.view(shard).isPrimaryUnverified();
-    }
-
     @Override
     void attendTo() {
         if (isEnding() || (mayBeOrdered && endsBySilence(lastOrderNanos)) || sealing) {
@@ -134,16 +113,13 @@ final class FailoverRun extends PromotionRun {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
         } else if (!mayBeOrdered && context.sight(candidate).agentLost()) {
             abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " is silent");
-        } else if (hasRestarted()) {
+        } else if (watch.hasRestarted()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted, and may hold older data");
+        } else if (watch.isBlocked()) {
+            giveUp(AbortCode.PROMOTION_FAILED, candidate.address() + " does not answer, and another replica does");
         } else if (!ordering && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
             advance();
         }
-    }
-
-    private boolean hasRestarted() {
-        String run = context.sight(candidate).runId();
-        return !candidateRun.isEmpty() && !run.isEmpty() && !run.equals(candidateRun);
     }
 
     @Override
@@ -315,17 +291,15 @@ final class FailoverRun extends PromotionRun {
 
     private void promote() {
         waitsForConfirmation = !leases.mayOrder(candidate) || !hasJustLed();
-        if (waitsForConfirmation || !isCandidateHeard()) {
+        if (waitsForConfirmation || !watch.isHeard()) {
             ordering = false;
             return;
         }
-        if (hasLessThanWhenElected()) {
+        if (watch.hasLessThanWhenElected()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may hold less than when it was chosen");
             return;
         }
-        if (candidateRun.isEmpty()) {
-            candidateRun = context.sight(candidate).runId();
-        }
+        String candidateRun = watch.pinProcess();
         promoteSent = Optional.of(context.now());
         mayBeOrdered = true;
         long soon = context.now().nanosAfter(ATTEMPT_MILLIS);
@@ -342,13 +316,6 @@ final class FailoverRun extends PromotionRun {
         boolean ownDecision = !times.candidateRun().isEmpty();
         return leases.isLeadershipFresh()
                 || (ownDecision && context.now().millisSince(times.decidedNanos()) <= ATTEMPT_MILLIS);
-    }
-
-    /** After a pause of this leader the candidate may run as another process, which holds less. */
-    private boolean isCandidateHeard() {
-        return context.sessionOf(candidate)
-                .filter(session -> context.now().millisSince(session.heardNanos()) <= HEARD_WITHIN_MILLIS)
-                .isPresent();
     }
 
     private void finish() {
@@ -378,7 +345,7 @@ final class FailoverRun extends PromotionRun {
     /** One that is gone is given up by {@link #attendTo}. */
     private void promotionFailed(String why) {
         NodeSight sight = context.sight(candidate);
-        if (hasRestarted() || isFormerBackWithLess()) {
+        if (watch.hasRestarted() || isFormerBackWithLess()) {
             attendTo();
         } else if (mayBePromoted && sight.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, why);

@@ -7,6 +7,7 @@ import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NoteBook;
 import io.slotkeeper.core.decide.Decision;
@@ -52,6 +53,7 @@ public final class Failovers {
     private final Map<String, Long> leaderlessSince = new HashMap<>();
     private final Map<String, Long> succeededSince = new HashMap<>();
     private final FailoverBackoff retreat;
+    private final BlockedReplicas blockedReplicas;
 
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
@@ -62,6 +64,7 @@ public final class Failovers {
         this.notes = new NoteBook(context);
         this.freshReports = new FreshReports(context, this::attendTo);
         this.retreat = new FailoverBackoff(context);
+        this.blockedReplicas = new BlockedReplicas(context);
     }
 
     public void attendTo(Shard shard) {
@@ -73,6 +76,7 @@ public final class Failovers {
             notes.watched(shard.id(), decide(view, findings));
             return;
         }
+        blockedReplicas.reconcile(view, findings);
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return;
         }
@@ -230,7 +234,8 @@ public final class Failovers {
         }
         freshReports.forget(view.shard().id());
         String text = decision.finding().text() + " " + decision.candidate().name() + " takes over shard "
-                + view.shard().id() + ". " + LossEstimate.summary(decision.estimatedLossBytes());
+                + view.shard().id() + ". " + LossEstimate.summary(decision.estimatedLossBytes())
+                + VersionSkew.warning(view, decision.candidate());
         NodeSight primary = view.primary();
         String goneRun = primary.isGone() ? primary.runId() : "";
         PromotionTimes times = new PromotionTimes(

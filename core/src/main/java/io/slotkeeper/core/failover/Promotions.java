@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.Effect.Note.Level;
 import io.slotkeeper.core.context.LoopContext;
@@ -122,16 +123,18 @@ public final class Promotions {
         }
         Shard shard = checked.shard().orElseThrow();
         NodeSight candidate = checked.candidate().orElseThrow();
-        String cost = request.kind() == ElectionKind.SWITCHOVER
-                ? "Nothing is lost."
-                : LossEstimate.text(context.view(shard), candidate);
+        String warning = VersionSkew.warning(context.view(shard), candidate);
+        String cost = (request.kind() == ElectionKind.SWITCHOVER
+                        ? "Nothing is lost."
+                        : LossEstimate.text(context.view(shard), candidate))
+                + warning;
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), cost));
             return;
         }
         String text = "A " + request.kind().name().toLowerCase(Locale.ROOT) + " of shard " + shard.id() + " to "
                 + candidate.name() + " " + reason
-                + (request.kind() == ElectionKind.SWITCHOVER ? "" : " " + cost);
+                + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + cost);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
         PrimaryElected record = record(shard, candidate, request.kind(), cause, loss, text);
         propose(

@@ -245,9 +245,15 @@ final class RequestChecks {
         boolean linked = replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
         return linked
                 ? replica.obstacle()
-                        .filter(WriteObstacle::replicaHelps)
+                        .filter(obstacle -> !isEquallyFull(view, obstacle))
                         .map(obstacle -> "it would refuse its clients: " + obstacle.text() + "; " + obstacle.remedy())
                 : Optional.of("its link to the primary is not up; wait until it has caught up");
+    }
+
+    /** Clients lose nothing by such a switchover, and the primary must remain drainable. */
+    private static boolean isEquallyFull(ShardView view, WriteObstacle ofReplica) {
+        return ofReplica == WriteObstacle.MEMORY_FULL
+                && view.primary().obstacle().equals(Optional.of(ofReplica));
     }
 
     /** The primary would not hear of such a successor, and from Redis 7.2 on nobody would: clients would be sent to a node that is fenced. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How long the leases of each shard are. Where they are renewed late, or the agent has a low processor limit, they get longer, and the leader waits longer for a host that is
+ * How long the leases of each shard are. Where they are renewed late, or the agent gets little CPU time, they get longer, and the leader waits longer for a host that is
  * silent.
  *
  * <pre>
@@ -94,7 +94,7 @@ final class LeaseLengths {
                     shard,
                     wanted,
                     "LEASE_LONGER",
-                    limited ? "go to an agent with a low processor limit" : "were renewed late");
+                    limited ? "go to an agent that gets little CPU time" : "were renewed late");
         } else if (wanted.leaseMillis() < logged.leaseMillis()
                 && context.now().nanos() - longUntilNanos.get(shard.id()) >= 0) {
             shortening.put(shard.id(), wanted.leaseMillis());

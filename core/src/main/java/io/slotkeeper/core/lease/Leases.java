@@ -58,6 +58,7 @@ public final class Leases {
     private final LeaseTiming timing;
     private final LeaseGrants grants;
     private final LeaseLengths lengths;
+    private final FenceHistory fences;
     private long confirmedNanos;
     private long beganNanos;
     private boolean confirmed;
@@ -66,6 +67,7 @@ public final class Leases {
         this.context = context;
         this.timing = context.options().leases();
         this.lengths = new LeaseLengths(context);
+        this.fences = new FenceHistory(context);
         this.grants = new LeaseGrants(lengths.longest(), context.now());
     }
 
@@ -118,8 +120,9 @@ public final class Leases {
         }
     }
 
-    /** An agent has said what its processor limit is. */
+    /** An agent has reported its CPU limit, and perhaps a fence that has ended. */
     public void heard(AgentNote note) {
+        fences.onNote(note);
         if (note.leaseMillis() < lengths.neededMillis(note)) {
             context.state()
                     .nodeOfAgent(note.agent())
@@ -251,11 +254,36 @@ public final class Leases {
             context.state().map().shard(changed.shard()).ifPresent(this::renewIfTooShort);
         }
         if (record instanceof PrimaryActivated activated) {
-            context.state()
-                    .map()
-                    .shard(activated.shard())
-                    .ifPresent(shard -> grants.holdsFrom(
-                            shard.primary().agent(), context.now().nanos(), context.leaseOf(shard.id())));
+            context.state().map().shard(activated.shard()).ifPresent(shard -> {
+                grants.holdsFrom(shard.primary().agent(), context.now().nanos(), context.leaseOf(shard.id()));
+                sendEndorsers(shard);
+            });
+        }
+    }
+
+    /**
+     * Tells a new primary at once which agents can endorse it. Its first lease needs another confirmation by the quorum, and if that is lost just now,
+     * the primary would have no agent to ask and would fence itself. The grant has expired already, so it needs no confirmation.
+     */
+    private void sendEndorsers(Shard shard) {
+        LeaseTiming length = context.leaseOf(shard.id());
+        Optional<AgentSession> session = context.sessionOf(shard.primary());
+        Optional<NodeView> promoted = session.flatMap(heard -> heard.report().view())
+                .filter(view -> view.role() == NodeRole.PRIMARY && !view.isUnproven());
+        if (promoted.isPresent()
+                && context.inCharge()
+                && shard.state() == ShardState.ACTIVE
+                && !shard.replicas().isEmpty()) {
+            AgentReport report = session.orElseThrow().report();
+            context.emit(new Effect.Grant(
+                    report.identity().leaseAddress(),
+                    new LeaseGrant(
+                            context.rank(),
+                            shard.id(),
+                            report.sentNanos() - length.leaseNanos(),
+                            promoted.get().runId(),
+                            length,
+                            shard.replicas().stream().map(this::endorser).toList())));
         }
     }
 }

@@ -63,7 +63,10 @@ final class DryRunChecks {
                 .map(ScanFigures::bigSlots)
                 .filter(big -> !big.isEmpty() && settings.bigKeys() == BigKeyPolicy.ABORT)
                 .map(big -> would(
-                        "abort", "BIG_KEY", move.from(), "slots " + big + " of shard " + move.from() + " hold big keys"));
+                        "abort",
+                        "BIG_KEY",
+                        move.from(),
+                        "slots " + big + " of shard " + move.from() + " hold big keys"));
     }
 
     private Stream<MoveObstacle> byHand(SlotMove move) {

@@ -48,7 +48,10 @@ final class Preflight {
 
     /** Asks both primaries before a window is copied, or left to servers that can move it. */
     void checkWholeSlots(Shard from, Shard to, boolean mayBeAtomic) {
-        check(from, to, (source, target) -> !(mayBeAtomic && MoveChecks.isAtomic(source) && MoveChecks.isAtomic(target)));
+        check(
+                from,
+                to,
+                (source, target) -> !(mayBeAtomic && MoveChecks.isAtomic(source) && MoveChecks.isAtomic(target)));
     }
 
     /** Asks both primaries before keys move one by one. */
@@ -58,14 +61,18 @@ final class Preflight {
 
     private void check(Shard from, Shard to, BiPredicate<MigrationPort.Result, MigrationPort.Result> isCopied) {
         SlotMove move = run.window().move();
-        ask(from, first -> ask(to, second -> {
-            Optional<MigrationTraits> source = MigrationTraits.of(first.figures());
-            Optional<MigrationTraits> target = MigrationTraits.of(second.figures());
-            judge(Stream.concat(
-                            MoveChecks.ofIndexes(move, source, target),
-                            isCopied.test(first, second) ? MoveChecks.ofCommands(move, source, target) : Stream.empty())
-                    .toList());
-        }));
+        ask(
+                from,
+                first -> ask(to, second -> {
+                    Optional<MigrationTraits> source = MigrationTraits.of(first.figures());
+                    Optional<MigrationTraits> target = MigrationTraits.of(second.figures());
+                    judge(Stream.concat(
+                                    MoveChecks.ofIndexes(move, source, target),
+                                    isCopied.test(first, second)
+                                            ? MoveChecks.ofCommands(move, source, target)
+                                            : Stream.empty())
+                            .toList());
+                }));
     }
 
     private void ask(Shard shard, Consumer<MigrationPort.Result> then) {

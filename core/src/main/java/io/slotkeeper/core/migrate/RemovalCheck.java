@@ -40,7 +40,8 @@ final class RemovalCheck {
             NodeSight sight = cluster.sight(node);
             if (sight.isUnusable()) {
                 // It runs, but gets no commands: a node with keys outside any cluster, or one that rejects its agent.
-                verdicts.putIfAbsent(node.id(), sight.report().orElseThrow().problem().text());
+                verdicts.putIfAbsent(
+                        node.id(), sight.report().orElseThrow().problem().text());
             } else if (sight.isUp() && isPending(node)) {
                 ask(node);
             }

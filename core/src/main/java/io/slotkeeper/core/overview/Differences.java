@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  * FUNCTIONS_DIFFER  two shards hold different versions of a library of functions
  * DECLARATION_NOT_TAKEN  a node refuses a user or a setting that is declared for all
  * </pre>
+ *
+ * It also records the {@link ServerWarnings} in the history.
  */
 public final class Differences {
     /** Who changes all nodes one after the other needs a moment. */
@@ -69,16 +71,21 @@ public final class Differences {
     /** What differs now. */
     List<ShardStatus.Finding> warnings() {
         // As nearly always; this is asked twice a second.
-        if (context.news().areBelongingsAlike()) {
-            return List.of();
-        }
-        return Stream.of(users(), functions(), refused())
-                .flatMap(Optional::stream)
-                .toList();
+        Stream<ShardStatus.Finding> belongings = context.news().areBelongingsAlike()
+                ? Stream.empty()
+                : Stream.of(users(), functions(), refused()).flatMap(Optional::stream);
+        return Stream.concat(belongings, new ServerWarnings(context).current()).toList();
     }
 
     private Optional<ShardStatus.Finding> users() {
-        return compare(context.state().nodes().values().stream(), NodeCondition::users, true)
+        boolean allReportRules = context.state().nodes().values().stream()
+                .flatMap(node -> context.sight(node).condition().stream())
+                .allMatch(condition ->
+                        condition.userRules().isPresent() || condition.users().isEmpty());
+        return compare(
+                        context.state().nodes().values().stream(),
+                        allReportRules ? NodeCondition::userRules : NodeCondition::users,
+                        true)
                 .map(names -> new ShardStatus.Finding(
                         "USERS_DIFFER",
                         "ACL users are not the same on all nodes: " + names

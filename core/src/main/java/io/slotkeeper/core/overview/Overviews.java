@@ -123,8 +123,8 @@ public final class Overviews {
                 .forEach(texts::add);
         boolean explained = standstill.isPresent()
                 || status.findings().stream().anyMatch(finding -> finding.code().startsWith("PRIMARY_"));
-        if (!explained) {
-            status.refusal().ifPresent(refusal -> texts.add(0, refusal));
+        if (!explained || !context.givesOrders()) {
+            status.refusal().filter(refusal -> !texts.contains(refusal)).ifPresent(refusal -> texts.add(0, refusal));
         }
         return texts.stream().map(text -> id + ": " + text).toList();
     }
@@ -273,7 +273,7 @@ public final class Overviews {
         return new ShardStatus(
                 shard,
                 findings,
-                Serving.refusal(view),
+                Serving.refusal(view, context.inCharge(), context.continuity(shard.primary())),
                 view.maxLagBytes(),
                 lease.leaseMillis(),
                 lease.harmlessAfterNanos() / 1_000_000);

@@ -4,6 +4,7 @@ import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What an agent tells beside its reports, whose form the first release has settled. Sent once a second, and before the agent kills its
@@ -15,7 +16,8 @@ import java.util.Objects;
  * @param killedRun the process of its node that it kills by itself; empty when it kills none
  * @param reason why; {@link KillReason#NONE} when it kills none
  * @param obeyed the highest {@link Rank} of a term that it has had orders or leases of
- * @param cpuLimitMillis thousandths of a core that it is held to; 0 without a limit
+ * @param cpuLimitMillis thousandths of a core that it can count on, by its limit or its share of a contended host; 0 without either
+ * @param fence the oldest fence that has ended and that a leader may not have recorded yet
  */
 public record AgentNote(
         String agent,
@@ -24,7 +26,8 @@ public record AgentNote(
         String killedRun,
         KillReason reason,
         long obeyed,
-        long cpuLimitMillis) {
+        long cpuLimitMillis,
+        Optional<FenceReport> fence) {
     private static final int FORMAT = 1;
 
     public AgentNote {
@@ -34,8 +37,20 @@ public record AgentNote(
         Objects.requireNonNull(reason);
     }
 
+    /** A note without a fence report. */
+    public AgentNote(
+            String agent,
+            String instance,
+            long leaseMillis,
+            String killedRun,
+            KillReason reason,
+            long obeyed,
+            long cpuLimitMillis) {
+        this(agent, instance, leaseMillis, killedRun, reason, obeyed, cpuLimitMillis, Optional.empty());
+    }
+
     public byte[] encode() {
-        return new BinaryOutput()
+        BinaryOutput out = new BinaryOutput()
                 .putByte(FORMAT)
                 .putText(agent)
                 .putText(instance)
@@ -43,8 +58,10 @@ public record AgentNote(
                 .putText(killedRun)
                 .putText(reason.name())
                 .putLong(obeyed)
-                .putLong(cpuLimitMillis)
-                .toByteArray();
+                .putLong(cpuLimitMillis);
+        fence.ifPresent(report ->
+                out.putLong(report.number()).putText(report.cause().name()).putLong(report.millis()));
+        return out.toByteArray();
     }
 
     /**
@@ -61,6 +78,9 @@ public record AgentNote(
                 in.getText(),
                 KillReason.of(in.getText()),
                 in.hasMore() ? in.getLong() : 0,
-                in.hasMore() ? in.getLong() : 0);
+                in.hasMore() ? in.getLong() : 0,
+                in.hasMore()
+                        ? Optional.of(new FenceReport(in.getLong(), FenceReport.Cause.of(in.getText()), in.getLong()))
+                        : Optional.empty());
     }
 }

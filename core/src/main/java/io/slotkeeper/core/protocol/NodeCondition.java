@@ -21,10 +21,13 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final int FORMAT = 1;
     private static final String OBSTACLE = "obstacle";
     private static final String USER = "user:";
+    private static final String USER_RULES = "rules:";
     private static final String LIBRARY = "library:";
     private static final String DECLARED = "declared";
     private static final String REFUSED = "declared-refused";
     private static final String CHANGED = "changed:";
+    private static final String SERVER = "server";
+    private static final String BOOT_GUARD = "boot-guard";
 
     public NodeCondition {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -72,6 +75,21 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return named(USER);
     }
 
+    /**
+     * Returns a copy with digests of what the users' rules mean, which are the same on all server versions. The digests of {@link #users} depend on how
+     * a server prints the rules; they remain for leaders of 0.2.
+     */
+    public NodeCondition withUserRules(Optional<Map<String, String>> digests) {
+        SortedMap<String, String> more = new TreeMap<>(facts);
+        put(more, USER_RULES, digests);
+        return new NodeCondition(agent, instance, more);
+    }
+
+    /** See {@link #withUserRules}; absent from agents of 0.2. */
+    public Optional<SortedMap<String, String>> userRules() {
+        return named(USER_RULES);
+    }
+
     /** Libraries of functions to a digest of their code; absent when nobody knows. */
     public Optional<SortedMap<String, String>> libraries() {
         return named(LIBRARY);
@@ -93,6 +111,30 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         more.put(CHANGED, "");
         changed.forEach((name, value) -> more.put(CHANGED + name, value));
         return new NodeCondition(agent, instance, more);
+    }
+
+    /**
+     * Returns a copy with facts about the server process.
+     *
+     * @param release for example {@code Valkey 9.1.0}
+     */
+    public NodeCondition withProcess(String release, BootGuard guard) {
+        SortedMap<String, String> more = new TreeMap<>(facts);
+        more.put(SERVER, release);
+        more.put(BOOT_GUARD, guard.name());
+        return new NodeCondition(agent, instance, more);
+    }
+
+    /** The product and version of the server; agents of 0.2 do not report it. */
+    public Optional<ServerRelease> release() {
+        return ServerRelease.parse(facts.getOrDefault(SERVER, ""));
+    }
+
+    public BootGuard bootGuard() {
+        return Arrays.stream(BootGuard.values())
+                .filter(guard -> guard.name().equals(facts.get(BOOT_GUARD)))
+                .findFirst()
+                .orElse(BootGuard.UNKNOWN);
     }
 
     /** The revision of the declarations that the node has; absent when its agent knows nothing of such. */

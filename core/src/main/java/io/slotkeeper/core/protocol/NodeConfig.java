@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param needsFullCoverage {@code cluster-require-full-coverage}
  * @param nodeTimeoutMillis {@code cluster-node-timeout}
  * @param disklessSync {@code repl-diskless-sync}
- * @param syncDelaySeconds {@code repl-diskless-sync-delay}
+ * @param syncDelaySeconds {@code repl-diskless-sync-delay}, see {@link SyncGuard}
  * @param minReplicas {@code min-replicas-to-write}; of a fenced node: what it is without the fence
  * @param maxLagSeconds {@code min-replicas-max-lag}
  */
@@ -29,15 +29,6 @@ public record NodeConfig(
     /** What Redis runs with when nobody has set anything. */
     public static final NodeConfig DEFAULTS = new NodeConfig(false, true, true, 15_000, true, 5, 0, 10);
 
-    /**
-     * {@code repl-diskless-sync-delay} of a node that was elected while it held back copies: as long as any other that holds them back, and
-     * it tells this process from one that has started as a primary. No other setting outlives an agent and ends with the process.
-     */
-    public static final int DELAY_OF_ELECTED = 999_999_998;
-
-    /** {@code repl-diskless-sync-delay} of a primary for as long as it is fenced, unless it holds back copies anyway. */
-    public static final int DELAY_OF_FENCED = 999_999_997;
-
     /** What Redis must not do by itself while Slotkeeper is in charge. */
     public static final Map<String, String> REQUIRED = Map.of(
             "cluster-replica-no-failover", "yes",
@@ -51,10 +42,13 @@ public record NodeConfig(
             "replica-ignore-maxmemory", "yes");
 
     /**
-     * Set too, unless people declare otherwise: a primary that drops its backlog draws a new replication id, and then nobody can tell how far a
-     * replica is behind. Not required, since files and leaders of earlier releases do not set it.
+     * Also set, unless the operator declares another value. Not required, since config files and leaders of earlier releases do not set them.
      */
-    public static final Map<String, String> ADVISED = Map.of("repl-backlog-ttl", "0");
+    public static final Map<String, String> ADVISED = Map.of(
+            // A primary that drops its backlog draws a new replication id, and the lag of its replicas becomes unknown.
+            "repl-backlog-ttl", "0",
+            // Redis 8 crashes when a background VADD ... CAS completes during CLIENT PAUSE WRITE.
+            "vset-force-single-threaded-execution", "yes");
 
     private static final NodeConfig WANTED = of(REQUIRED);
 
@@ -132,6 +126,19 @@ public record NodeConfig(
                         .map(setting -> setting.getKey() + " " + setting.getValue() + " (now "
                                 + now.get(setting.getKey()) + ")")
                         .collect(Collectors.joining(", "));
+    }
+
+    /** Returns a copy whose sync delay stands for that state. */
+    public NodeConfig withSyncGuard(SyncGuard guard) {
+        return new NodeConfig(
+                noFailover,
+                allowsMigration,
+                needsFullCoverage,
+                nodeTimeoutMillis,
+                disklessSync,
+                guard.delaySeconds(),
+                minReplicas,
+                maxLagSeconds);
     }
 
     /** Name to value, as {@code CONFIG SET} takes them. */

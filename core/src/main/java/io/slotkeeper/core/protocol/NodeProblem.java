@@ -11,7 +11,8 @@ public enum NodeProblem {
                     + " the right certificates if that is a tls-port"),
     CLUSTER_DISABLED("cluster mode is off; start redis-server with cluster-enabled yes"),
     UNSUPPORTED_VERSION(
-            "its version is not supported; use Redis 6.2.7 or later (before, scripts write to a fenced node), or Valkey"),
+            "its version or cluster protocol is not supported; use Redis 6.2.7 or later (before, scripts write to a fenced"
+                    + " node), or Valkey without cluster-protocol raft (such nodes elect primaries themselves)"),
     WRONG_PASSWORD("it refused the user or password; correct the agent's --redis-user and --redis-password-file"),
     NO_PERMISSION(
             "the user may not run an administrative command; give it +@all on this node, and hide none by rename-command"),

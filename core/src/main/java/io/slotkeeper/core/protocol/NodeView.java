@@ -26,8 +26,7 @@ import java.util.Optional;
  * @param looseEnds what in its view of the cluster should not last
  * @param clusterOk {@code cluster_state:ok}
  * @param fenced it refuses writes because it was told to ({@code min-replicas-to-write 255})
- * @param syncHeld it holds back full copies from its replicas ({@code repl-diskless-sync-delay} is long), as a node does
- *     that has just started; {@link Order.AllowSync} ends it
+ * @param syncHeld full syncs are blocked until {@link Order.AllowSync}; {@link #syncGuard()} says why
  * @param configured the settings that Slotkeeper needs are in force
  * @param config the settings that Slotkeeper changes, as they are now
  * @param redundancy whether its writes depend on its replicas
@@ -87,12 +86,21 @@ public record NodeView(
 
     /** A primary that has started as one, from whatever was on its disk, and that nobody has allowed yet to feed its replicas. */
     public boolean isUnproven() {
-        return role == NodeRole.PRIMARY && syncHeld && !isElected();
+        return role == NodeRole.PRIMARY && syncGuard() == SyncGuard.UNVERIFIED;
     }
 
     /** A primary that was elected since it started, and that nobody has allowed yet to feed its replicas. */
     public boolean isElected() {
-        return role == NodeRole.PRIMARY && syncHeld && config.syncDelaySeconds() == NodeConfig.DELAY_OF_ELECTED;
+        return role == NodeRole.PRIMARY && syncGuard() == SyncGuard.ELECTED;
+    }
+
+    /** Whether the node serves full syncs, and why not. {@link #syncHeld} has precedence: the agent reports it while it is still setting the guard. */
+    public SyncGuard syncGuard() {
+        SyncGuard stored = SyncGuard.of(config.syncDelaySeconds());
+        if (syncHeld == stored.awaitsLeader()) {
+            return stored;
+        }
+        return syncHeld ? SyncGuard.UNVERIFIED : SyncGuard.OPEN;
     }
 
     /** Of a primary: it is fenced, has just started, or has lost touch with most of the others. */

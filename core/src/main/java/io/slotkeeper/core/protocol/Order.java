@@ -33,6 +33,7 @@ public sealed interface Order
                 Order.Drill,
                 Order.Declare,
                 Order.Disclose,
+                Order.StopScript,
                 SlotOrder {
     default OrderType type() {
         return OrderType.of(this);
@@ -247,7 +248,7 @@ public sealed interface Order
 
     /** Probe the node and reply with a fresh report. Also keeps the path warm that a promotion takes. */
     record Report() implements Order {
-        /** The figure of a reply whose view is from before the order, since the node runs a long script or reads its data. */
+        /** The figure of a reply whose view is from before the order, since the node is blocked or is loading its data. */
         public static final String OUTDATED = "outdated";
     }
 
@@ -283,4 +284,10 @@ public sealed interface Order
      * {@link Belongings}. Only for agents that tell which declarations they have.
      */
     record Disclose() implements Order {}
+
+    /**
+     * {@code SCRIPT KILL} and {@code FUNCTION KILL}, on a replica only: its scripts cannot have written anything. Done if a script was stopped. The
+     * server reads the commands only once the script has exceeded {@code busy-reply-threshold}.
+     */
+    record StopScript() implements Order {}
 }

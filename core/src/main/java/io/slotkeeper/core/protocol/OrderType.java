@@ -46,7 +46,8 @@ public enum OrderType {
     DECLARE(Order.Declare.class),
     DISCLOSE(Order.Disclose.class),
     DISCLAIM(Order.Disclaim.class),
-    DISOWN_SLOTS(SlotOrder.DisownSlots.class);
+    DISOWN_SLOTS(SlotOrder.DisownSlots.class),
+    STOP_SCRIPT(Order.StopScript.class);
 
     private static final Map<Class<?>, OrderType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.order, Function.identity()));

@@ -21,7 +21,19 @@ public enum WriteObstacle {
     MEMORY_FULL(
             "its data has reached its maxmemory",
             "raise it with CONFIG SET maxmemory, delete keys, or give the shard fewer slots with `slotkeeper add-shard`",
-            false);
+            false),
+    /** {@code DENIED}: only connections over loopback are accepted. */
+    PROTECTED_MODE(
+            "it runs in protected mode and accepts only local connections",
+            "set a password for the default user, or CONFIG SET protected-mode no",
+            true),
+    /** Connections to the address in the slot map are refused. */
+    NOT_LISTENING(
+            "it does not listen at the address that clients are given",
+            "correct its bind and port settings, or the address that its agent announces",
+            true),
+    /** Writes block. Such a pause is deliberate, so it does not cause a switchover. */
+    WRITES_PAUSED("its writes are blocked by CLIENT PAUSE", "wait for the pause to end, or run CLIENT UNPAUSE", false);
 
     private final String text;
     private final String remedy;

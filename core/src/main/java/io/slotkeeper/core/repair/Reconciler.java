@@ -317,7 +317,7 @@ public final class Reconciler {
     }
 
     private void note(Shard shard, NodeSight sight, Attempt attempt, CommandOutcome outcome) {
-        if (attempt.rule.isRoutine()) {
+        if (attempt.rule.isRoutine() || (outcome.done() && !attempt.rule.isNotedWhenDone())) {
             return;
         }
         if (outcome.done() && attempt.count == 1 && isNews(attempt.rule, sight.node())) {

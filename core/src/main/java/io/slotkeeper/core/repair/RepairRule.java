@@ -16,6 +16,8 @@ import java.util.function.Predicate;
  * DISOWN        it claims slots of a primary that the nodes keep          give those slots up
  *               forgetting, so that gossip does not take them
  * CONFIGURE     settings are missing                                      CONFIG SET them
+ * LIFT_BOOT_FENCE  forming, and it has been fenced since its start and    lift the fence
+ *               owns no slots yet: a forming shard gets no lease
  * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided    set how many
  * ASSIGN_SLOTS  forming, and the planned primary owns nothing             give it its slots
  * RECLAIM       the primary lost slots that nobody owns, for a while      give it its slots
@@ -44,7 +46,8 @@ import java.util.function.Predicate;
  *               names
  * ALLOW_SYNC    the primary of the map holds copies back, without need    allow them
  * UNFENCE       it is fenced, and holds the role that the map gives it;   lift the fence
- *               no primary that lacks what a replica holds
+ *               no primary whose data is unverified, or that lacks
+ *               what a replica holds
  * OUTRANK       nobody has a higher config epoch than all claims of      take a higher one
  *               slots: a replica, or another primary if none can
  * </pre>
@@ -68,6 +71,12 @@ enum RepairRule {
             "they are set",
             c -> !c.reported().configured(),
             Repairs::configure),
+    LIFT_BOOT_FENCE(
+            "BOOT_FENCE_LIFTED",
+            "started fenced",
+            "the fence is lifted",
+            c -> c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty(),
+            c -> new Order.Unfence()),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
             "needed other replicas for its writes than decided, by number or lag",
@@ -227,6 +236,11 @@ enum RepairRule {
     /** Whether it is part of how the cluster works, so that nobody needs to read of it. */
     boolean isRoutine() {
         return this == OUTRANK;
+    }
+
+    /** Whether its success goes into the history. Only the agent knows how long a fence lasted, so it reports the end of one itself. */
+    boolean isNotedWhenDone() {
+        return this != UNFENCE;
     }
 
     Order order(RepairCase repairCase) {

@@ -284,7 +284,7 @@ final class Repairs {
         return c.reported().fenced()
                 && !claimsWhatWasLost(c)
                 && !c.isGivingSlotsAway()
-                && !(c.isPrimaryOfMap() && Evidence.restartedEmpty(c.shard()))
+                && !(c.isPrimaryOfMap() && (c.reported().isUnproven() || Evidence.restartedEmpty(c.shard())))
                 && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA);
     }
 }

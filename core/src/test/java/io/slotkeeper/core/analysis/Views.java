@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -210,7 +211,7 @@ public final class Views {
 
     /** A primary that was elected since it started, and holds back copies still. */
     public static NodeView elected(NodeView v) {
-        NodeConfig config = new NodeConfig(true, false, false, 15_000, true, NodeConfig.DELAY_OF_ELECTED, 0, 10);
+        NodeConfig config = new NodeConfig(true, false, false, 15_000, true, SyncGuard.ELECTED.delaySeconds(), 0, 10);
         return holding(v, config, Resumed.UNKNOWN, true, false);
     }
 

@@ -120,8 +120,8 @@ class MoveObstaclesTest extends MovedSlots {
                         plan,
                         MoveSettings.DEFAULTS,
                         mayBeAtomic,
-                        found -> results.add(
-                                new OperationResult.Planned(plan, found.held(), found.memoryLeft(), found.obstacles())));
+                        found -> results.add(new OperationResult.Planned(
+                                plan, found.held(), found.memoryLeft(), found.obstacles())));
         while (!port.pending.isEmpty()) {
             port.pending.remove(0).happen().take().run();
         }

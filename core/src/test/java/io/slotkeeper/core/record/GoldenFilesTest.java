@@ -196,7 +196,8 @@ class GoldenFilesTest {
                 new Order.Declare(new Declared(3, new TreeMap<>(Map.of("setting:maxclients", "5000"))), true),
                 new Order.Disclose(),
                 new Order.Disclaim(List.of(id(1), id(2))),
-                new SlotOrder.DisownSlots(SlotSet.parse("100-399")));
+                new SlotOrder.DisownSlots(SlotSet.parse("100-399")),
+                new Order.StopScript());
     }
 
     static Stream<Golden> all() {

@@ -1,8 +1,5 @@
 package io.slotkeeper.k8s.redis;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts of a Redis pod with a real server, while its Secret changes. The pod has a loopback address of its own. */
 class PasswordScriptsIT {
@@ -122,7 +122,8 @@ class PasswordScriptsIT {
     void vectorSetsAreSingleThreadedUnlessTheSpecSaysOtherwise(String line, String expected) throws Exception {
         Path binaries = Files.createDirectory(pod.resolve("bin"));
         Files.writeString(binaries.resolve("redis-server"), REDIS_8);
-        assertThat(binaries.resolve("redis-server").toFile().setExecutable(true)).isTrue();
+        assertThat(binaries.resolve("redis-server").toFile().setExecutable(true))
+                .isTrue();
         path = binaries + File.pathSeparator + path;
         secret("one", "");
         Files.writeString(pod.resolve("conf/redis.conf"), line + "\n");

@@ -186,7 +186,10 @@ public final class FakeCoordinator implements Effect.Handler {
     @Override
     public void probe(Effect.Probe effect) {
         NodeId node = effect.node().id();
-        process.after(PROBE_MICROS, () -> step(new ControlEvent.NodeProbed(node, cluster.find(name, node))));
+        process.after(
+                PROBE_MICROS,
+                () -> step(new ControlEvent.NodeProbed(
+                        node, cluster.find(name, node), cluster.redis().node(node).runId)));
     }
 
     @Override

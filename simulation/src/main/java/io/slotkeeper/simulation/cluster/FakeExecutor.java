@@ -131,7 +131,13 @@ final class FakeExecutor {
         if (order instanceof Order.Look look) {
             return find(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
         }
+        if (order instanceof Order.StopScript) {
+            return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
+        }
         if (order instanceof Order.Release) {
+            if (node().up && !guard.mayFeed(command.guard())) {
+                return Result.FAILED;
+            }
             guard.released();
         }
         if (!node().up) {

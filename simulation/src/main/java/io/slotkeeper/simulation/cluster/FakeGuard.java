@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.lease.FenceTimer;
 import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
@@ -30,6 +31,7 @@ final class FakeGuard {
     private final FakeAgent agent;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
     private final Promises promises;
+    private final FenceTimer fences = new FenceTimer();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
     private long releasedNanos = Long.MIN_VALUE;
@@ -54,6 +56,7 @@ final class FakeGuard {
             step(new LeaseEvent.NodeGone());
         } else if (!node.hung) {
             NodeView view = cluster.redis().view(node);
+            fences.onView(view, agent.clockNanos());
             boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
             step(new LeaseEvent.NodeSeen(view.id(), view.runId(), primary, view.fenced(), agent.lacksData(view)));
         }
@@ -63,6 +66,7 @@ final class FakeGuard {
     void granted(LeaseGrant grant) {
         agent.process().run(() -> {
             if (grant.sentNanos() > releasedNanos) {
+                fences.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
             }
         });
@@ -146,6 +150,7 @@ final class FakeGuard {
         if (effect instanceof LeaseEffect.Ask ask) {
             ask.endorsers().stream().filter(endorser -> endorser.port() != 0).forEach(endorser -> ask(ask, endorser));
         } else if (effect instanceof LeaseEffect.Fence) {
+            fences.onLeaseExpired();
             fence(node);
         } else if (effect instanceof LeaseEffect.Refence) {
             node.fenced = true;
@@ -177,7 +182,8 @@ final class FakeGuard {
                                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
                                 agent.obeyed(),
-                                agent.process().cpuLimitMillis()));
+                                agent.process().cpuLimitMillis(),
+                                fences.takeForNote()));
     }
 
     private void wakeAt(long nanos) {

@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collections;
 import java.util.HashMap;
@@ -412,16 +413,6 @@ public final class FakeNode {
 
     /** Its settings as it tells them. */
     NodeConfig toldConfig() {
-        return syncHeld && elected
-                ? new NodeConfig(
-                        config.noFailover(),
-                        config.allowsMigration(),
-                        config.needsFullCoverage(),
-                        config.nodeTimeoutMillis(),
-                        config.disklessSync(),
-                        NodeConfig.DELAY_OF_ELECTED,
-                        config.minReplicas(),
-                        config.maxLagSeconds())
-                : config;
+        return syncHeld && elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
     }
 }

@@ -1,14 +1,14 @@
 package io.slotkeeper.simulation.redis;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whom each node knows, and what it has heard them claim.

@@ -47,6 +47,7 @@ public final class FakeOrders {
                     redis.replicate();
                 });
             case DECLARE, DISCLOSE -> Result.DONE;
+
             case SET_SLOTS -> setSlots((SlotOrder.SetSlots) order, node, redis);
             case MOVE_KEYS, SCAN_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
             case MIGRATE_SLOTS -> {
@@ -67,7 +68,7 @@ public final class FakeOrders {
                 ((Order.Disclaim) order).members().stream().anyMatch(node.known::contains)
                         ? done(() -> node.own(SlotSet.empty()))
                         : Result.FAILED;
-            case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS ->
+            case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS, STOP_SCRIPT ->
                 throw new IllegalArgumentException("agents carry " + order + " out by themselves");
         };
     }

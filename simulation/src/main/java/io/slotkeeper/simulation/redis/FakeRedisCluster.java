@@ -10,9 +10,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -45,6 +47,10 @@ public final class FakeRedisCluster {
     private final FakeClusterCommands commands;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
+    private boolean bootGuard;
+    /** Run ids of the processes that a script blocks. */
+    private final Set<String> scripts = new HashSet<>();
+
     private boolean fencesLeak;
     private boolean startsDuringOtherFault;
     private Release release = Release.REDIS_7_0;
@@ -230,6 +236,26 @@ public final class FakeRedisCluster {
         replication.replicate();
     }
 
+    /** An endless read-only script begins. */
+    public void runEndlessScript(FakeNode node) {
+        node.hung = true;
+        scripts.add(node.runId);
+    }
+
+    /** {@code SCRIPT KILL} on a replica. Returns whether a script was stopped. */
+    public boolean stopScript(FakeNode node) {
+        boolean stopped = node.role == NodeRole.REPLICA && scripts.remove(node.runId);
+        if (stopped) {
+            resume(node);
+        }
+        return stopped;
+    }
+
+    /** From now on nodes start fenced. */
+    public void useBootGuard() {
+        bootGuard = true;
+    }
+
     public void crash(FakeNode node) {
         node.held = node.up ? node.data : node.held;
         node.up = false;
@@ -242,7 +268,7 @@ public final class FakeRedisCluster {
     public void start(FakeNode node, boolean empty) {
         node.up = true;
         node.hung = false;
-        node.fenced = false;
+        node.fenced = bootGuard;
         node.required = 0;
         node.configured = false;
         node.syncHeld = holdsSync;

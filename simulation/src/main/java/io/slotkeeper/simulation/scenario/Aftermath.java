@@ -174,6 +174,27 @@ final class Aftermath {
         }
     }
 
+    /** A fenced primary stays so until its data is verified. The operator does what the status asks for: start a replica, or choose the data. */
+    private void resolveUnverifiedPrimaries() {
+        for (Shard shard : cluster.map().shards()) {
+            FakeNode primary = node(shard);
+            if (primary.up && primary.fenced && primary.syncHeld && raft.isLed()) {
+                ClusterOverview status = status();
+                if (hasFinding(status, shard, AnalysisCode.COPY_POSTPONED)) {
+                    start(shard);
+                }
+                hasChosenData(status.text());
+            }
+        }
+    }
+
+    private static boolean hasFinding(ClusterOverview status, Shard shard, AnalysisCode code) {
+        return status.shards().stream()
+                .filter(each -> each.shard().id().equals(shard.id()))
+                .flatMap(each -> each.findings().stream())
+                .anyMatch(finding -> finding.code().equals(code.name()));
+    }
+
     private ClusterOverview status() {
         return cluster.leader().loop().overview(cluster.leader().now());
     }
@@ -247,6 +268,7 @@ final class Aftermath {
                     startLostShards();
                     takeDrainsBack();
                     failOverShardsWithoutPrimary();
+                    resolveUnverifiedPrimaries();
                     return cluster.map().shards().stream().allMatch(this::isWritable);
                 },
                 LOOK_MILLIS,

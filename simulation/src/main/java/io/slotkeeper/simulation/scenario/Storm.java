@@ -35,6 +35,9 @@ public final class Storm {
     /** Of so many seeds one begins with a rest. */
     private static final int RESTING_SEEDS = 32;
 
+    /** Of so many seeds one has nodes that start fenced. */
+    private static final int GUARDED_SEEDS = 3;
+
     private static final long REST_MILLIS = 31_000;
     private static final int RESTING_RHYTHM_MILLIS = 6000;
     private static final long WRITE_MICROS = 20_000;
@@ -77,6 +80,9 @@ public final class Storm {
      */
     void run() {
         drawClocks();
+        if (Math.floorMod(scenario.seed(), GUARDED_SEEDS) == GUARDED_SEEDS - 1) {
+            cluster.redis().useBootGuard();
+        }
         cluster.run(WARM_UP_MILLIS + restMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);

@@ -68,6 +68,8 @@ class HardCasesScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         replica.stop();
+        // Otherwise an election would fence the primary, and that fence stays until its data is verified.
+        cluster.run(1500);
         cluster.restartUnseen(cluster.primaryOf("s1"), true);
         cluster.run(2500);
         assertThat(cluster.write("s1", 1)).isTrue();

@@ -1,0 +1,137 @@
+package io.slotkeeper.agent.boot;
+
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.core.protocol.BootGuard;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows whether the server started with the boot guard, and keeps the guard in its config file where the agent can reach that.
+ *
+ * <p>The server overwrites its command line, so the guard shows only until it is lifted. The agent that saw it leaves a mark in the script cache for
+ * later agents: that cache ends with the process and is neither replicated nor saved by {@code CONFIG REWRITE}. Redis 6.2 does replicate it, and gets
+ * no mark. All on the agent's event loop.
+ */
+public final class BootGuardWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(BootGuardWatch.class);
+    /** An application may flush the script cache. */
+    private static final long MARK_EVERY_NANOS = 30_000_000_000L;
+
+    private final NodeCommands side;
+    private final NodeProcess osProcess;
+    private final NodeSettings settings;
+    private final ConfigRepair repair = new ConfigRepair();
+    private String runId = "";
+    private BootGuard guard = BootGuard.UNKNOWN;
+    private long markedNanos;
+    private boolean asking;
+    private boolean repairing;
+    private boolean failureLogged;
+    /** Size and modification time of the config file when it was last in order. Used by one worker at a time. */
+    private String checkedVersion = "";
+
+    public BootGuardWatch(NodeCommands side, NodeProcess osProcess, NodeSettings settings) {
+        this.side = side;
+        this.osProcess = osProcess;
+        this.settings = settings;
+    }
+
+    /** Whether the process that was checked last has the guard. */
+    public BootGuard guard() {
+        return guard;
+    }
+
+    /** To be called about once a second while the node is up, and at once for a new process. */
+    public void check(ServerProcess server) {
+        if (!server.runId().equals(runId)) {
+            runId = server.runId();
+            guard = server.bootGuard();
+            markedNanos = System.nanoTime() - MARK_EVERY_NANOS;
+        }
+        boolean marks = !server.release().startsWith("Redis 6.");
+        if (marks && !asking && guard != BootGuard.MISSING && System.nanoTime() - markedNanos >= MARK_EVERY_NANOS) {
+            exchangeMark();
+        }
+        if (settings.isInCharge()
+                && !server.configFile().isEmpty()
+                && !repairing
+                && !(asking && guard == BootGuard.UNKNOWN)) {
+            checkFile(server);
+        }
+    }
+
+    private void exchangeMark() {
+        String run = runId;
+        String mark = "-- Slotkeeper: process " + run + " started with the boot guard\nreturn 0";
+        boolean known = guard == BootGuard.PRESENT;
+        asking = true;
+        side.run(known ? NodeRequests.of("SCRIPT", "LOAD", mark) : NodeRequests.of("SCRIPT", "EXISTS", sha1(mark)))
+                .onSuccess(reply -> {
+                    if (run.equals(runId)) {
+                        markedNanos = System.nanoTime();
+                        if (!known && reply.size() == 1) {
+                            guard = reply.element(0).number() == 1 ? BootGuard.PRESENT : BootGuard.MISSING;
+                        }
+                    }
+                })
+                .onComplete(done -> asking = false);
+    }
+
+    private static String sha1(String script) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-1", e);
+        }
+    }
+
+    private void checkFile(ServerProcess server) {
+        BootGuard current = guard;
+        repairing = true;
+        osProcess
+                .inspect(server.runId(), files -> repairIfChanged(files.resolve(server.configFile()), current))
+                .onComplete(done -> repairing = false)
+                .onSuccess(appended -> {
+                    if (!appended.isEmpty()) {
+                        LOG.warn("{} lacked the guard for the next start; appended {}", server.configFile(), appended);
+                    }
+                })
+                .onFailure(e -> logOnce(server, e));
+    }
+
+    private List<String> repairIfChanged(Path file, BootGuard current) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        String version = attributes.size() + " " + attributes.lastModifiedTime();
+        if (!attributes.isRegularFile() || version.equals(checkedVersion)) {
+            return List.of();
+        }
+        List<String> appended = repair.repair(file, current);
+        checkedVersion = version;
+        return appended;
+    }
+
+    private void logOnce(ServerProcess server, Throwable failure) {
+        if (failure instanceof IOException && guard != BootGuard.PRESENT && !failureLogged) {
+            failureLogged = true;
+            LOG.warn(
+                    "The agent cannot check or repair {} ({}). Add {} to the server's command line",
+                    server.configFile(),
+                    failure.getClass().getSimpleName(),
+                    BootGuard.arguments(settings.requiredReplicas()));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.slotkeeper.agent.command;
+
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.Order;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Map;
+
+/**
+ * Probes the node and replies with its state. If the node is blocked, the reply says that the state is outdated. The leader takes such a reply as
+ * proof that the node has not been promoted, so there is none while a takeover may be waiting at the node.
+ */
+final class ReportHandler implements OrderHandler<Order.Report> {
+    private static final long WAIT_MILLIS = 1000;
+    private static final Outcome OUTDATED = Outcome.DONE.read().with(Map.of(Order.Report.OUTDATED, 1L));
+
+    private final Vertx vertx;
+    private final WatchedNode node;
+    private final OpenTakeovers takeovers;
+
+    ReportHandler(Vertx vertx, WatchedNode node, OpenTakeovers takeovers) {
+        this.vertx = vertx;
+        this.node = node;
+        this.takeovers = takeovers;
+    }
+
+    @Override
+    public Future<Outcome> handle(Order.Report order, Permit permit) {
+        Promise<Outcome> outcome = Promise.promise();
+        long timer = vertx.setTimer(WAIT_MILLIS, blocked -> {
+            // Without a view, an earlier agent process may have sent a takeover.
+            if (node.state().view().isPresent() && !takeovers.isAnyUnresolved()) {
+                outcome.tryComplete(OUTDATED);
+            }
+        });
+        node.refresh()
+                .onComplete(done -> vertx.cancelTimer(timer))
+                .onSuccess(read -> outcome.tryComplete(afterAnswer()))
+                .onFailure(outcome::tryFail);
+        return outcome.future();
+    }
+
+    private Outcome afterAnswer() {
+        if (node.isViewFresh()) {
+            takeovers.onFreshView();
+            return Outcome.DONE.read();
+        }
+        return takeovers.isAnyUnresolved()
+                ? Outcome.unknown("the node is busy, and may have been promoted before")
+                        .read()
+                : OUTDATED;
+    }
+}

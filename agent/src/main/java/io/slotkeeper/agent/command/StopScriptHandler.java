@@ -1,0 +1,41 @@
+package io.slotkeeper.agent.command;
+
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Stops the script or function that blocks a replica. */
+final class StopScriptHandler implements OrderHandler<Order.StopScript> {
+    private static final List<Request> KILLS =
+            List.of(NodeRequests.of("SCRIPT", "KILL"), NodeRequests.of("FUNCTION", "KILL"));
+
+    private final WatchedNode node;
+
+    StopScriptHandler(WatchedNode node) {
+        this.node = node;
+    }
+
+    @Override
+    public Future<Outcome> handle(Order.StopScript order, Permit permit) {
+        // Without a view the node was blocked before this agent started. The server refuses to kill a script that has
+        // written.
+        if (node.state().view().filter(view -> view.role() == NodeRole.PRIMARY).isPresent()) {
+            return Future.succeededFuture(
+                    Outcome.failed("the node is not a replica").read());
+        }
+        return node.run(KILLS)
+                .map(replies -> replies.stream().allMatch(NodeReply::isError)
+                        ? Outcome.failed("no script was stopped: "
+                                        + replies.get(0).error())
+                                .read()
+                        : Outcome.DONE.read());
+    }
+}

@@ -1,0 +1,90 @@
+package io.slotkeeper.agent.health;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.node.ConnectFailure;
+import io.slotkeeper.agent.node.NodeConnection;
+import io.slotkeeper.core.protocol.WriteObstacle;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Finds out whether the node admits clients at its announced address. The agent's own connection shows nothing of that: it may be local, or older
+ * than a change of the settings. A new connection is tried only when a setting has changed, and for as long as it fails. All on the agent's event loop.
+ */
+final class AdmissionProbe implements NodeConnection.Listener {
+    private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
+
+    private final Vertx vertx;
+    private final AgentOptions options;
+    private Optional<NodeConnection> attempt = Optional.empty();
+    private Optional<WriteObstacle> obstacle = Optional.empty();
+    private String checkedSettings = "";
+    private boolean wasAdmitted;
+    private boolean loopbackOnly;
+
+    AdmissionProbe(Vertx vertx, AgentOptions options) {
+        this.vertx = vertx;
+        this.options = options;
+    }
+
+    /** The result of the last attempt. */
+    Optional<WriteObstacle> obstacle() {
+        return obstacle;
+    }
+
+    /**
+     * Starts an attempt if one is due.
+     *
+     * @param bind the server's setting of that name
+     * @param otherSettings any text that changes with the process and with the other settings that decide on admission
+     */
+    void check(String bind, String otherSettings) {
+        String settings = bind + " " + otherSettings;
+        if (attempt.isPresent() || (obstacle.isEmpty() && settings.equals(checkedSettings))) {
+            return;
+        }
+        checkedSettings = settings;
+        AgentOptions.Announce announced = options.announced();
+        loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
+                && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
+        attempt = Optional.of(new NodeConnection(
+                vertx, RedisAddress.tcp(announced.host(), announced.port()), options.tls(), options.timing(), this));
+        attempt.get().open();
+    }
+
+    @Override
+    public void connected() {
+        wasAdmitted = true;
+        end(Optional.empty());
+    }
+
+    @Override
+    public void broken() {
+        stop();
+    }
+
+    /** Behind NAT the announced address may refuse the agent and still serve clients, so a refusal counts only with further evidence. */
+    @Override
+    public void failed(ConnectFailure failure, Throwable cause) {
+        if (failure == ConnectFailure.REFUSED && (wasAdmitted || loopbackOnly)) {
+            end(Optional.of(WriteObstacle.NOT_LISTENING));
+        } else if (String.valueOf(cause.getMessage()).startsWith("DENIED")) {
+            end(Optional.of(WriteObstacle.PROTECTED_MODE));
+        } else {
+            end(Optional.empty());
+        }
+    }
+
+    private void end(Optional<WriteObstacle> found) {
+        obstacle = found;
+        stop();
+    }
+
+    void stop() {
+        attempt.ifPresent(NodeConnection::close);
+        attempt = Optional.empty();
+    }
+}

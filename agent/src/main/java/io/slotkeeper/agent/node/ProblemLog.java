@@ -1,0 +1,59 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs why the node cannot be reached or used, once for each change. All on the agent's event loop. */
+final class ProblemLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemLog.class);
+
+    private final Vertx vertx;
+    private final RedisAddress address;
+    private Optional<ConnectFailure> failure = Optional.empty();
+    private NodeProblem problem = NodeProblem.NONE;
+
+    ProblemLog(Vertx vertx, RedisAddress address) {
+        this.vertx = vertx;
+        this.address = address;
+    }
+
+    void onConnected() {
+        failure = Optional.empty();
+    }
+
+    void onConnectFailed(ConnectFailure current, Throwable cause) {
+        if (failure.filter(current::equals).isEmpty()) {
+            failure = Optional.of(current);
+            // A failover goes first.
+            vertx.setTimer(
+                    NodeConnection.FAILOVER_MILLIS,
+                    calm -> LOG.info("The node at {} cannot be reached ({}): {}", address, current, reason(cause)));
+        }
+    }
+
+    /** The innermost cause says what is wrong with a certificate. */
+    private static String reason(Throwable cause) {
+        return cause.getCause() == null ? cause.getMessage() : reason(cause.getCause());
+    }
+
+    /** The problem that was found last. */
+    NodeProblem problem() {
+        return problem;
+    }
+
+    void onProblem(NodeProblem found) {
+        if (found == problem) {
+            return;
+        }
+        if (found == NodeProblem.NONE) {
+            LOG.info("The node at {} can be used now", address);
+        } else {
+            LOG.error("The node at {} cannot be used: {}", address, found.text());
+        }
+        problem = found;
+    }
+}

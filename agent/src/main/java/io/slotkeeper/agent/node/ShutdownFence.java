@@ -1,0 +1,64 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.agent.process.ShutdownSave;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a primary count as gone while it saves its final RDB, which can take minutes, so that a replica takes over at once and the save can finish.
+ *
+ * <p>The server goes on if the save fails. So before the shutdown is reported, a fence and {@code CLIENT KILL} are queued on the agent's connection.
+ * The server reads them in the same turn of its event loop as the writes that have queued up meanwhile, and closes those clients before it sends
+ * any reply. All on the agent's event loop.
+ */
+final class ShutdownFence {
+    private static final Logger LOG = LoggerFactory.getLogger(ShutdownFence.class);
+
+    private final NodeCommands node;
+    private final NodeSettings settings;
+    private final NodeProcess process;
+    private final Supplier<Optional<ServerProcess>> server;
+    private Future<?> queued = Future.succeededFuture();
+
+    ShutdownFence(
+            NodeCommands node, NodeSettings settings, NodeProcess process, Supplier<Optional<ServerProcess>> server) {
+        this.node = node;
+        this.settings = settings;
+        this.process = process;
+        this.server = server;
+    }
+
+    /** As {@link NodeProcess#life}, but a managed process that is shutting down is fenced and counts as {@link Life#ENDING}. Never fails. */
+    Future<Life> life(String runId) {
+        return process.life(runId)
+                .compose(life -> life == Life.RUNNING && settings.isInCharge()
+                        ? isShuttingDown(runId).map(yes -> yes && queueFence() ? Life.ENDING : Life.RUNNING)
+                        : Future.succeededFuture(life));
+    }
+
+    private Future<Boolean> isShuttingDown(String runId) {
+        return server.get()
+                .map(known -> process.inspect(
+                        runId, files -> ShutdownSave.isRunning(files, known.directory(), known.logFile())))
+                .orElse(Future.succeededFuture(false))
+                .otherwise(false);
+    }
+
+    /** Returns whether the commands are waiting on the connection. */
+    private boolean queueFence() {
+        if (queued.isComplete()) {
+            LOG.info("The node is saving its RDB before it exits; it counts as gone from now on");
+            List<Request> commands = new ArrayList<>(settings.fence());
+            commands.add(NodeRequests.of("CLIENT", "KILL", "TYPE", "normal"));
+            queued = node.run(commands);
+        }
+        return !queued.isComplete();
+    }
+}

@@ -1,0 +1,98 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.SyncGuard;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the transitions of the {@link SyncGuard} that need no leader. It works from what the node reports, so it needs no memory. All on the
+ * agent's event loop.
+ */
+final class SyncGuardKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(SyncGuardKeeper.class);
+
+    private final NodeCommands node;
+    private final RedisAddress address;
+    private boolean changing;
+
+    SyncGuardKeeper(NodeCommands node, RedisAddress address) {
+        this.node = node;
+        this.address = address;
+    }
+
+    /** Blocks full syncs on a process that has started without the guard. Only a leader lifts that. */
+    Future<?> markUnverified() {
+        LOG.warn(
+                "The node at {} has started without the boot guard; full syncs are blocked until its data is verified."
+                        + " Add {} to its command line, so that this does not depend on the agent",
+                address,
+                BootGuard.arguments(0));
+        return node.run(List.of(
+                        NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
+                        NodeRequests.configSet("repl-diskless-sync", "yes"),
+                        NodeRequests.configSet(NodeSettings.SYNC_AT_ONCE, "0")))
+                // Redis 6.2 does not know the last one, and needs none.
+                .onSuccess(replies -> replies.stream()
+                        .limit(2)
+                        .filter(NodeReply::isError)
+                        .forEach(reply -> LOG.error(
+                                "The node at {} refused to block full syncs and may overwrite its replicas: {}",
+                                address,
+                                reply.error())))
+                .onFailure(e -> LOG.warn("The node at {} was lost before its full syncs were blocked", address));
+    }
+
+    /**
+     * Takes a fresh view of the node.
+     *
+     * @param syncRequested a client is waiting for an RDB from this node
+     */
+    void onView(NodeView view, boolean syncRequested) {
+        SyncGuard guard = view.syncGuard();
+        if (guard == SyncGuard.FENCED && !view.fenced()) {
+            change(view, SyncGuard.OPEN, (info, fenced) -> !fenced);
+        } else if (guard == SyncGuard.OPEN && view.fenced() && view.role() == NodeRole.PRIMARY) {
+            // It may have been replaced and still win by gossip; its successor then follows it and must keep its data.
+            change(view, SyncGuard.FENCED, (info, fenced) -> fenced);
+        } else if (guard.awaitsLeader() && view.linkUp() && syncRequested) {
+            // A backup tool, such as redis-cli --rdb. The replica holds its primary's data, so there is nothing to
+            // verify.
+            change(view, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
+        }
+    }
+
+    /** Reads the node again first: the view may be older than a fence, a promotion or another change of the guard. */
+    private void change(NodeView view, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
+        if (changing) {
+            return;
+        }
+        changing = true;
+        node.run(List.of(
+                        NodeRequests.configGet(SyncGuard.SETTING),
+                        NodeRequests.configGet(FenceValue.SETTING),
+                        NodeRequests.configGet(NodeSettings.MAX_LAG),
+                        NodeRequests.INFO_REPLICATION))
+                .compose(now -> {
+                    boolean fenced = FenceValue.isFence(value(now.get(1))) && !NodeSettings.isOff(value(now.get(2)));
+                    return SyncGuard.parse(value(now.get(0))) == view.syncGuard()
+                                    && stillApplies.test(
+                                            InfoReply.parse(now.get(3).text()), fenced)
+                            ? node.run(NodeRequests.configSet(SyncGuard.SETTING, next.value()))
+                            : Future.succeededFuture();
+                })
+                .onComplete(done -> changing = false)
+                .onFailure(e -> LOG.debug("The sync guard was not changed; the next probe tries again", e));
+    }
+
+    private static String value(NodeReply setting) {
+        return setting.size() == 2 ? setting.element(1).text() : "";
+    }
+}

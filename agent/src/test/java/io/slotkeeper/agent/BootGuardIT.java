@@ -1,0 +1,113 @@
+package io.slotkeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SyncGuard;
+import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The guard against a real server: CONFIG REWRITE, restarts, and tools that ask a replica for an RDB. */
+@Tag("quick")
+class BootGuardIT {
+    private static final Duration SOON = Duration.ofSeconds(15);
+
+    private final RedisBinary binary = RedisBinary.find();
+
+    @Test
+    void aLaterAgentStillKnowsThatTheServerStartedWithTheGuard() {
+        assumeTrue(binary.major() >= 7, "Redis 6.2 cannot store the mark");
+        try (AgentHarness harness = AgentHarness.of(binary, 1, options -> options.withBootGuard(true));
+                RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
+            harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.PRESENT);
+            harness.done(0, new Order.Unfence());
+            harness.done(0, new Order.AllowSync());
+            harness.agents.get(0).stop().await();
+
+            harness.startAgent(harness.options(0));
+            assertThat(reportedGuard(harness, 1)).isEqualTo(BootGuard.PRESENT);
+
+            harness.agents.get(1).stop().await();
+            node.command("SCRIPT", "FLUSH");
+            harness.startAgent(harness.options(0));
+            assertThat(reportedGuard(harness, 2)).isEqualTo(BootGuard.MISSING);
+        }
+    }
+
+    private static BootGuard reportedGuard(AgentHarness harness, int agent) {
+        return harness.awaitCondition(agent, condition -> condition.bootGuard() != BootGuard.UNKNOWN)
+                .bootGuard();
+    }
+
+    @Test
+    void theGuardIsBackInTheFileAfterConfigRewrite() {
+        try (AgentHarness harness = AgentHarness.of(binary, 1);
+                RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
+            assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
+            harness.awaitView(0, view -> true);
+            harness.done(0, new Order.AllowSync());
+            node.command("CONFIG", "REWRITE");
+
+            Path file = harness.redis.server(0).options().directory().resolve("redis.conf");
+            Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(Files.readAllLines(file))
+                    .filteredOn(line -> line.startsWith("repl-diskless-sync-delay"))
+                    .containsExactly("repl-diskless-sync-delay 0", "repl-diskless-sync-delay 999999999"));
+        }
+    }
+
+    @Test
+    void aStateThatConfigRewriteHasSavedDoesNotMakeARestartedPrimaryElected() {
+        assumeTrue(binary.major() >= 7, "Redis 6.2 does not count CONFIG SET");
+        try (AgentHarness harness =
+                        AgentHarness.of(binary, 1, options -> options.withLine("repl-diskless-sync-delay 999999998"));
+                RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
+            harness.awaitView(0, view -> true);
+
+            assertThat(harness.heard(0))
+                    .allMatch(heard ->
+                            heard.report().view().filter(NodeView::isElected).isEmpty());
+            Awaitility.await().atMost(SOON).until(() -> node.config(SyncGuard.SETTING)
+                    .equals("999999999"));
+        }
+    }
+
+    @Test
+    void aReplicaThatIsInSyncSendsAnRdbToABackupTool() throws IOException {
+        try (AgentHarness harness = AgentHarness.of(binary, 2)) {
+            harness.formPair();
+            assertThat(harness.view(1).syncGuard()).isEqualTo(SyncGuard.UNVERIFIED);
+
+            try (Socket tool = new Socket(
+                    InetAddress.getLoopbackAddress(), harness.redis.server(1).port())) {
+                tool.setSoTimeout((int) SOON.toMillis());
+                BufferedReader replies =
+                        new BufferedReader(new InputStreamReader(tool.getInputStream(), StandardCharsets.ISO_8859_1));
+                tool.getOutputStream().write("REPLCONF capa eof\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(replies.readLine()).isEqualTo("+OK");
+                tool.getOutputStream().write("SYNC\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                // The server sends an empty line each second while the tool waits.
+                assertThat(replies.lines()
+                                .limit(SOON.toSeconds())
+                                .filter(line -> !line.isEmpty())
+                                .findFirst())
+                        .hasValueSatisfying(line -> assertThat(line).startsWith("$EOF:"));
+            }
+        }
+    }
+}

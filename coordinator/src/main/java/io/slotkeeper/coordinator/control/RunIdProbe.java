@@ -1,0 +1,48 @@
+package io.slotkeeper.coordinator.control;
+
+import io.slotkeeper.core.map.Node;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the run id of a node. The coordinator has no credentials, so this works only for a node without password and TLS. Use on one event loop. */
+final class RunIdProbe {
+    private static final int TIMEOUT_MILLIS = 400;
+    private static final int LONGEST_REPLY = 8192;
+    private static final Pattern RUN_ID = Pattern.compile("\nrun_id:([0-9a-f]{40})\r");
+
+    private final NetClient client;
+
+    RunIdProbe(Vertx vertx) {
+        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(TIMEOUT_MILLIS));
+    }
+
+    /** Returns an empty text if the node does not disclose it. Never fails. */
+    Future<String> of(Node node) {
+        return client.connect(node.port(), node.host()).compose(RunIdProbe::ask).otherwise("");
+    }
+
+    private static Future<String> ask(NetSocket socket) {
+        Promise<String> runId = Promise.promise();
+        StringBuilder reply = new StringBuilder();
+        socket.handler(bytes -> {
+            Matcher found = RUN_ID.matcher(reply.append(bytes.toString(StandardCharsets.ISO_8859_1)));
+            if (found.find()) {
+                runId.tryComplete(found.group(1));
+            } else if (reply.charAt(0) != '$' || reply.length() > LONGEST_REPLY) {
+                runId.tryComplete("");
+            }
+        });
+        socket.exceptionHandler(runId::tryFail);
+        return socket.write("INFO server\r\n")
+                .compose(written -> runId.future().timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+                .onComplete(result -> socket.close());
+    }
+}

@@ -1,0 +1,34 @@
+package io.slotkeeper.core.analysis;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds replicas that may be unable to load a full sync because another node of their shard runs a newer server. Pure. */
+public final class VersionSkew {
+    private VersionSkew() {}
+
+    /** The other nodes of the shard whose server is too old to sync from this node. */
+    public static List<NodeSight> olderThan(ShardView view, NodeSight node) {
+        return view.nodes().filter(other -> isTooNew(node, other)).toList();
+    }
+
+    private static boolean isTooNew(NodeSight source, NodeSight replica) {
+        return source.release()
+                .flatMap(newer -> replica.release().filter(newer::isTooNewFor))
+                .isPresent();
+    }
+
+    /** What the operator should know if this node is, or becomes, the primary. Begins with a space; empty if there is no risk. */
+    public static String warning(ShardView view, NodeSight primary) {
+        List<NodeSight> older = olderThan(view, primary);
+        if (older.isEmpty()) {
+            return "";
+        }
+        String names = older.stream()
+                .map(node -> node.name() + " with " + node.release().orElseThrow())
+                .collect(Collectors.joining(", "));
+        return " " + primary.name() + " runs " + primary.release().orElseThrow() + ", a newer version than " + names
+                + ". An older replica may delete its data for a full sync and then fail to load it; upgrade it"
+                + " instead of restarting it.";
+    }
+}

@@ -1,0 +1,81 @@
+package io.slotkeeper.core.failover;
+
+import io.slotkeeper.core.analysis.Evidence;
+import io.slotkeeper.core.analysis.Finding;
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.decide.FailoverPlanner;
+import io.slotkeeper.core.decide.ReplicaRanking;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.Order;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Stops a script that blocks a replica while the shard cannot go on without that replica: no other one can be promoted, or a restarted primary has to
+ * be compared with it. At any other time a long script on a replica is left alone. Belongs to one leadership.
+ */
+final class BlockedReplicas {
+    private static final long EVERY_MILLIS = 1000;
+    /** Above the default busy-reply-threshold of 5 s. */
+    private static final long TIMEOUT_MILLIS = 8000;
+
+    private final LoopContext context;
+    private final Set<NodeId> underWay = new HashSet<>();
+    private final Map<NodeId, Long> endedNanos = new HashMap<>();
+
+    BlockedReplicas(LoopContext context) {
+        this.context = context;
+    }
+
+    /** Whether a replica could be promoted in place of a blocked one, as far as heartbeats show. */
+    static boolean hasAlternative(ClusterModel cluster, ShardView view) {
+        ReplicaRanking ranking = new ReplicaRanking(
+                view, cluster.options().failover().maxLagBytes(), Map.of(), cluster.notPromotable(), false);
+        return !ranking.eligible().isEmpty();
+    }
+
+    void reconcile(ShardView view, List<Finding> findings) {
+        if (!view.anyReplica(NodeSight::isBlocked)) {
+            return;
+        }
+        boolean needsPromotion = view.shard().state() == ShardState.FAILING_OVER
+                || (FailoverPlanner.callForPromotion(findings)
+                        && !context.state().maintenance().isPaused(view.shard().id()));
+        boolean promoted = view.anyReplica(replica -> Evidence.claims(view, replica));
+        if (view.isPrimaryUnverified() || (needsPromotion && !promoted && !hasAlternative(context, view))) {
+            view.replicas().stream()
+                    .filter(replica -> replica.isBlocked() && isDue(replica.id()))
+                    .forEach(replica -> stopScript(view.shard().id(), replica.node()));
+        }
+    }
+
+    private boolean isDue(NodeId replica) {
+        Long ended = endedNanos.get(replica);
+        return !underWay.contains(replica) && (ended == null || context.now().millisSince(ended) >= EVERY_MILLIS);
+    }
+
+    private void stopScript(String shard, Node replica) {
+        underWay.add(replica.id());
+        context.send(replica, "", 0, new Order.StopScript(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            underWay.remove(replica.id());
+            endedNanos.put(replica.id(), context.now().nanos());
+            if (outcome.done()) {
+                context.note(
+                        Effect.Note.Level.WARNING,
+                        shard,
+                        "SCRIPT_KILLED",
+                        "A read-only script blocked replica " + replica.label() + " and was stopped, because shard "
+                                + shard + " needs that replica.");
+            }
+        });
+    }
+}

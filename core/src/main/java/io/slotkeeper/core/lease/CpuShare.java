@@ -1,0 +1,61 @@
+package io.slotkeeper.core.lease;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+
+/**
+ * Estimates the share of a core that an agent can count on, from the length of the host's run queue. The leader makes leases long enough for that
+ * share before the first one is late, which matters most at a cold start: there are no renewals to learn from, and the JVMs need the most CPU.
+ *
+ * <pre>
+ * runnable threads per core    share    lease at the default setting
+ * up to 4                      any      1 s
+ * more than 4                  10 %     2 s
+ * more than 8                  5 %      4 s
+ * more than 16                 2.5 %    8 s
+ * </pre>
+ *
+ * A queue counts when three samples in a row show it, and then for 30 s. Reads no clock.
+ */
+public final class CpuShare {
+    private static final int SAMPLES = 3;
+    private static final int UNCONTENDED_THREADS = 4;
+    private static final long HIGHEST_MILLIS = 100;
+    private static final long LOWEST_MILLIS = 25;
+    private static final long COUNTS_NANOS = 30_000_000_000L;
+
+    private final Deque<Double> recent = new ArrayDeque<>();
+    private long millis = Long.MAX_VALUE;
+    private long seenNanos;
+
+    /** Takes a sample. Returns the share in thousandths of a core, or 0 if the CPUs are not contended. */
+    public long sample(double runnablePerCore, long now) {
+        recent.addLast(runnablePerCore);
+        if (recent.size() > SAMPLES) {
+            recent.removeFirst();
+        }
+        long current = recent.size() < SAMPLES ? Long.MAX_VALUE : shareOf(Collections.min(recent));
+        if (current <= millis || now - seenNanos >= COUNTS_NANOS) {
+            millis = current;
+            seenNanos = now;
+        }
+        return millis == Long.MAX_VALUE ? 0 : millis;
+    }
+
+    /** Whether the next sample should follow soon: the estimate may be about to fall. */
+    public boolean isUnsettled() {
+        return recent.size() < SAMPLES || shareOf(recent.getLast()) < millis;
+    }
+
+    private static long shareOf(double runnablePerCore) {
+        if (runnablePerCore <= UNCONTENDED_THREADS) {
+            return Long.MAX_VALUE;
+        }
+        long share = HIGHEST_MILLIS;
+        for (int threads = 2 * UNCONTENDED_THREADS; runnablePerCore > threads && share > LOWEST_MILLIS; threads *= 2) {
+            share /= 2;
+        }
+        return share;
+    }
+}

@@ -1,0 +1,52 @@
+package io.slotkeeper.core.lease;
+
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.FenceReport;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the fences that agents report into the history, each once. Belongs to one leadership. */
+final class FenceHistory {
+    private final LoopContext context;
+    /** By agent, the last report that was recorded. */
+    private final Map<String, Recorded> recorded = new HashMap<>();
+
+    private record Recorded(String instance, long number) {}
+
+    FenceHistory(LoopContext context) {
+        this.context = context;
+    }
+
+    void onNote(AgentNote note) {
+        Optional<Node> node = context.state().nodeOfAgent(note.agent());
+        if (note.fence().isEmpty() || node.isEmpty()) {
+            return;
+        }
+        FenceReport report = note.fence().get();
+        Recorded last = recorded.get(note.agent());
+        if (last == null || !last.instance.equals(note.instance()) || last.number < report.number()) {
+            recorded.put(note.agent(), new Recorded(note.instance(), report.number()));
+            record(node.get(), report);
+        }
+    }
+
+    private void record(Node node, FenceReport report) {
+        boolean restart = report.cause() == FenceReport.Cause.RESTART;
+        String why =
+                switch (report.cause()) {
+                    case RESTART -> "after a restart";
+                    case LEASE_EXPIRED -> "because its lease expired";
+                    case OTHER -> "because it was fenced";
+                };
+        context.note(
+                restart ? Effect.Note.Level.INFO : Effect.Note.Level.WARNING,
+                context.state().map().shardOf(node.id()).map(Shard::id).orElse(""),
+                restart ? "BOOT_FENCE_LIFTED" : "FENCED_IN_VAIN",
+                node.label() + " rejected writes for " + report.millis() + " ms " + why + ". Writes have resumed.");
+    }
+}

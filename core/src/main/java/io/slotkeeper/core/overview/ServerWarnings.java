@@ -1,0 +1,103 @@
+package io.slotkeeper.core.overview;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.analysis.VersionSkew;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.plan.NaturalOrder;
+import io.slotkeeper.core.protocol.BootGuard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warnings about the server processes themselves.
+ *
+ * <pre>
+ * BOOT_GUARD_MISSING  a managed node started without the boot guard
+ * MIXED_VERSIONS      the nodes run different products or versions
+ * </pre>
+ */
+final class ServerWarnings {
+    private static final int MOST_NAMES = 5;
+
+    private final ClusterModel cluster;
+
+    ServerWarnings(ClusterModel cluster) {
+        this.cluster = cluster;
+    }
+
+    Stream<ShardStatus.Finding> current() {
+        if (cluster.news().areProcessesAlikeAndGuarded()) {
+            return Stream.empty();
+        }
+        List<NodeSight> nodes = shards().flatMap(ShardView::nodes)
+                .sorted(Comparator.comparing(node -> node.node().agent(), NaturalOrder.INSTANCE))
+                .toList();
+        return Stream.concat(bootGuard(nodes).stream(), versions(nodes).stream());
+    }
+
+    private Stream<ShardView> shards() {
+        return cluster.state().map().shards().stream().map(cluster::view);
+    }
+
+    private Optional<ShardStatus.Finding> bootGuard(List<NodeSight> nodes) {
+        List<NodeSight> unguarded = nodes.stream()
+                .filter(node -> node.bootGuard() == BootGuard.MISSING)
+                .toList();
+        if (unguarded.isEmpty() || !cluster.inCharge()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ShardStatus.Finding(
+                "BOOT_GUARD_MISSING",
+                names(unguarded) + " started without the boot guard. A primary that restarts before its agent can"
+                        + " accept writes on stale data or overwrite its replicas. Add `"
+                        + BootGuard.arguments(ownRequiredReplicas(unguarded.get(0)))
+                        + "` to the server's command line; it takes effect at the next restart."));
+    }
+
+    /** The user's own min-replicas-to-write, which the guard must preserve. Under strict write safety the leader sets that value. */
+    private int ownRequiredReplicas(NodeSight node) {
+        boolean setByLeader = cluster.state()
+                .map()
+                .shardOf(node.id())
+                .filter(shard -> cluster.state()
+                        .maintenance()
+                        .requiredReplicas(shard.id())
+                        .isPresent())
+                .isPresent();
+        return setByLeader
+                ? 0
+                : node.view().map(view -> view.redundancy().required()).orElse(0);
+    }
+
+    private Optional<ShardStatus.Finding> versions(List<NodeSight> nodes) {
+        Map<String, List<NodeSight>> byRelease = nodes.stream()
+                .filter(node -> node.release().isPresent())
+                .collect(Collectors.groupingBy(
+                        node -> node.release().orElseThrow().toString(), TreeMap::new, Collectors.toList()));
+        if (byRelease.size() < 2) {
+            return Optional.empty();
+        }
+        String releases = byRelease.entrySet().stream()
+                .map(group -> group.getKey() + " on " + names(group.getValue()))
+                .collect(Collectors.joining("; "));
+        String risks = shards().map(view -> VersionSkew.warning(view, view.primary()))
+                .filter(text -> !text.isEmpty())
+                .limit(MOST_NAMES)
+                .collect(Collectors.joining());
+        return Optional.of(new ShardStatus.Finding(
+                "MIXED_VERSIONS",
+                "The nodes run different server versions: " + releases + "."
+                        + (risks.isEmpty() ? " Upgrade the replicas of a shard before its primary." : risks)));
+    }
+
+    private static String names(List<NodeSight> nodes) {
+        String more = nodes.size() > MOST_NAMES ? " and " + (nodes.size() - MOST_NAMES) + " more" : "";
+        return nodes.stream().limit(MOST_NAMES).map(NodeSight::name).collect(Collectors.joining(", ")) + more;
+    }
+}

@@ -1,0 +1,29 @@
+package io.slotkeeper.core.protocol;
+
+/**
+ * The values of {@code min-replicas-to-write} that fence a primary: no shard has that many replicas. A fence is 255 less the value that applies
+ * without it, so the node itself tells any later agent what to restore.
+ */
+public final class FenceValue {
+    /** The setting that stores the fence. */
+    public static final String SETTING = "min-replicas-to-write";
+
+    private static final int HIGHEST = 255;
+    private static final int LOWEST = 200;
+
+    private FenceValue() {}
+
+    /** Returns the fence for a node whose writes otherwise need that many replicas. */
+    public static String over(int requiredReplicas) {
+        return Integer.toString(Math.max(LOWEST, HIGHEST - requiredReplicas));
+    }
+
+    public static boolean isFence(String value) {
+        return value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= LOWEST;
+    }
+
+    /** Returns how many replicas a write needs once this fence is lifted. */
+    public static int requiredReplicas(String fence) {
+        return Math.max(0, HIGHEST - Integer.parseInt(fence));
+    }
+}

@@ -1,0 +1,70 @@
+package io.slotkeeper.core.protocol;
+
+/**
+ * Whether a node serves full syncs, and why not. The node itself stores this state, as its {@code repl-diskless-sync-delay}, so that the state
+ * outlives an agent and protects the replicas while no agent runs. Only this class knows the values; they are part of the agent protocol.
+ *
+ * <pre>
+ * state       event                                                    next state
+ * any         the process starts with the boot guard                   UNVERIFIED
+ * UNVERIFIED  the node is promoted                                     ELECTED
+ * UNVERIFIED  a replica that is in sync is asked for an RDB            OPEN
+ * UNVERIFIED, the leader has compared the primary with its replicas    OPEN
+ * ELECTED
+ * OPEN        the primary is fenced                                    FENCED
+ * FENCED      the fence is lifted                                      OPEN
+ * </pre>
+ */
+public enum SyncGuard {
+    /** Full syncs start at once. */
+    OPEN(0),
+    /** The process runs on data from its own disk, which may be old or empty. */
+    UNVERIFIED(999_999_999),
+    /** The node was promoted, so its data counts by election; the leader has yet to compare it with the other nodes. */
+    ELECTED(999_999_998),
+    /** The primary is fenced. It may have been replaced, and must not overwrite its successor. */
+    FENCED(999_999_997);
+
+    /** The setting that stores the state. */
+    public static final String SETTING = "repl-diskless-sync-delay";
+
+    /** A longer delay is not meant to collect replicas, so it counts as a guard whoever set it. */
+    private static final long SHORTEST_GUARD_SECONDS = 600;
+
+    private final int delaySeconds;
+
+    SyncGuard(int delaySeconds) {
+        this.delaySeconds = delaySeconds;
+    }
+
+    /** Returns the state that a delay stands for. */
+    public static SyncGuard of(long delaySeconds) {
+        if (delaySeconds == ELECTED.delaySeconds) {
+            return ELECTED;
+        }
+        if (delaySeconds == FENCED.delaySeconds) {
+            return FENCED;
+        }
+        return delaySeconds >= SHORTEST_GUARD_SECONDS ? UNVERIFIED : OPEN;
+    }
+
+    /** Returns the state that a value of {@link #SETTING} stands for; {@link #OPEN} if it is not a number. */
+    public static SyncGuard parse(String value) {
+        return value.matches("[0-9]{1,18}") ? of(Long.parseLong(value)) : OPEN;
+    }
+
+    /** The delay that stores this state, in seconds. */
+    public int delaySeconds() {
+        return delaySeconds;
+    }
+
+    /** The value of {@link #SETTING} that stores this state. */
+    public String value() {
+        return Integer.toString(delaySeconds);
+    }
+
+    /** Whether full syncs stay blocked until the leader sends {@link Order.AllowSync}. */
+    public boolean awaitsLeader() {
+        return this == UNVERIFIED || this == ELECTED;
+    }
+}

@@ -1,0 +1,147 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.redis.FakeNode;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes that start fenced, and what the status says while a primary's data is unverified. */
+class BootGuardScenarioTest {
+    private final StagedCluster cluster = StagedCluster.formed(1, 1);
+    private final FakeAgent primary = cluster.primaryOf("s1");
+    private final FakeAgent replica = cluster.replicasOf("s1").get(0);
+
+    @BeforeEach
+    void guard() {
+        cluster.redis().useBootGuard();
+        cluster.run(2000);
+    }
+
+    @Test
+    void fencedNodesFormAClusterWithoutARejectedWrite() {
+        StagedCluster fresh = StagedCluster.gathered(2, 1);
+        fresh.redis().nodes().forEach(node -> node.fenced = true);
+
+        assertThat(fresh.runUntil(fresh::isReady, 10_000)).isTrue();
+        assertThat(fresh.redis().nodes()).noneMatch(FakeNode::isFenced);
+        fresh.run(3000);
+        assertThat(fresh.log().state().history())
+                .noneMatch(entry -> entry.code().contains("FENCE"));
+    }
+
+    @Test
+    void aPrimaryThatIsBackBeforeItsAgentAcceptsNoWriteAndIsNotReady() {
+        long keys = replica.node().keys();
+        primary.stop();
+        cluster.restartUnseen(primary, true);
+        cluster.run(30_000);
+
+        assertThat(cluster.acceptsWrites(primary)).isFalse();
+        assertThat(cluster.isReady()).isFalse();
+        assertThat(status()).contains("has restarted while its agent is down");
+
+        primary.restart();
+        assertThat(cluster.runUntil(cluster::isReady, 10_000)).isTrue();
+        assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
+        assertThat(replica.node().keys()).isEqualTo(keys);
+    }
+
+    @Test
+    void aPrimaryWhoseAgentAloneIsDownStaysReady() {
+        primary.stop();
+        cluster.run(10_000);
+
+        assertThat(cluster.isReady()).isTrue();
+    }
+
+    @Test
+    void theFenceStaysWhileAReplicaThatMayHoldMoreIsDown() {
+        cluster.crash(replica);
+        cluster.restartUnseen(primary, false);
+        cluster.run(20_000);
+
+        assertThat(cluster.acceptsWrites(primary)).isFalse();
+        assertThat(cluster.isReady()).isFalse();
+
+        cluster.start(replica, false);
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 5000)).isTrue();
+        cluster.run(3000);
+        assertThat(texts("BOOT_FENCE_LIFTED"))
+                .singleElement()
+                .asString()
+                .containsPattern("rejected writes for 2\\d{4} ms after a restart");
+    }
+
+    @Test
+    void aRestartedPrimaryWaitsForACoordinator() {
+        cluster.stopCoordinators();
+        cluster.restartUnseen(primary, false);
+        cluster.run(20_000);
+        assertThat(cluster.acceptsWrites(primary)).isFalse();
+
+        cluster.healNetwork();
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(cluster.primaryOf("s1")), 5000))
+                .isTrue();
+    }
+
+    @Test
+    void aRestartedCoordinatorIsNotReadyBeforeItHasHeartbeats() {
+        cluster.stopCoordinators();
+        cluster.restartCoordinators();
+
+        assertThat(cluster.isReady()).isFalse();
+        assertThat(status()).contains("has not sent a heartbeat yet").doesNotContain("shards serve");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReleaseIsAbortedWhenThePrimaryFailsDuringIt(boolean backAtOnce) {
+        long keys = replica.node().keys();
+        cluster.delayNext(OrderType.RELEASE, 300);
+        cluster.delayNext(OrderType.RELEASE, 300);
+        cluster.wish(CustodyWish.RELEASE, false);
+        cluster.run(150);
+        if (backAtOnce) {
+            cluster.restartUnseen(primary, true);
+        } else {
+            cluster.crash(primary);
+        }
+        cluster.run(10_000);
+
+        assertThat(texts("RELEASE_ABORTED")).hasSize(1);
+        assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
+        assertThat(replica.node().keys()).isEqualTo(keys);
+        assertThat(cluster.acceptsWrites(replica)).isTrue();
+    }
+
+    @Test
+    void afterAReleaseTheStatusSaysHowToSaveTheReplicasData() {
+        cluster.wish(CustodyWish.RELEASE, false);
+        cluster.run(2000);
+        cluster.restartUnseen(primary, true);
+        cluster.run(5000);
+
+        assertThat(cluster.isReady()).isFalse();
+        assertThat(status()).contains("CLUSTER FAILOVER TAKEOVER");
+    }
+
+    private String status() {
+        return cluster.leader().loop().overview(cluster.leader().now()).text();
+    }
+
+    private List<String> texts(String code) {
+        return cluster.log().state().history().stream()
+                .filter(entry -> entry.code().equals(code))
+                .map(HistoryEntry::text)
+                .toList();
+    }
+}
