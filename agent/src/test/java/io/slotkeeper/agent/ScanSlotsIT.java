@@ -26,7 +26,8 @@ class ScanSlotsIT {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
             harness.done(1, SCAN);
-            CopySlotsIT.ask(harness, 1, "CONFIG", "RESETSTAT");
+            CopySlotsIT.ask(harness, 1, "CONFIG", "SET", "slowlog-max-len", "10000");
+ CopySlotsIT.ask(harness, 1, "CONFIG", "SET", "slowlog-log-slower-than", "0");
 
             harness.redis.server(1).sigstop();
             long deadline = System.nanoTime() + ORDER_NANOS;
@@ -35,8 +36,10 @@ class ScanSlotsIT {
             harness.redis.server(1).sigcont();
 
             assertThat(AgentHarness.get(reply).result()).isNotEqualTo(CommandReply.Result.DONE);
-            assertThat((String) CopySlotsIT.ask(harness, 1, "INFO", "commandstats"))
-                    .doesNotContain("cmdstat_eval");
+            // The agent's probe for a write pause is a script too.
+            assertThat(CopySlotsIT.ask(harness, 1, "SLOWLOG", "GET", "10000").toString().replace("EVAL, return 0", ""))
+                    .contains("COUNTKEYSINSLOT")
+                    .doesNotContain("EVAL");
         }
     }
 }

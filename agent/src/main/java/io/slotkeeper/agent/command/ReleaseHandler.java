@@ -29,6 +29,9 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
 
     @Override
     public Future<Outcome> handle(Order.Release order, Permit permit) {
+        if (node.state().process() == ProcessState.UP && !node.isViewFresh()) {
+            return Future.succeededFuture(Outcome.failed("the node does not serve: BUSY"));
+        }
         boolean checked = guardian.mayFeed(permit.guard());
         boolean gone = node.state().process() == ProcessState.GONE;
         if (gone || checked) {
