@@ -48,6 +48,24 @@ class LongScriptIT {
         }
     }
 
+    @Test
+    void oneOnAReplicaIsStoppedByOrderAndOneOnAPrimaryIsNot() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
+            harness.formPair();
+            LongScript onPrimary = new LongScript(harness.redis.server(0).address());
+            LongScript onReplica = new LongScript(harness.redis.server(1).address());
+            try (onPrimary) {
+                assertThat(harness.order(0, new Order.StopScript()).text()).contains("not a replica");
+                harness.done(1, new Order.StopScript());
+
+                Awaitility.await().until(onReplica::hasEnded);
+                assertThat(onPrimary.hasEnded()).isFalse();
+            } finally {
+                onReplica.close();
+            }
+        }
+    }
+
     /** Else the target would pass for one without a limit of memory. */
     @Test
     void oneAtTheTargetEndsACopy() {

@@ -27,7 +27,7 @@ class ScanSlotsIT {
             harness.formPair();
             harness.done(1, SCAN);
             CopySlotsIT.ask(harness, 1, "CONFIG", "SET", "slowlog-max-len", "10000");
- CopySlotsIT.ask(harness, 1, "CONFIG", "SET", "slowlog-log-slower-than", "0");
+            CopySlotsIT.ask(harness, 1, "CONFIG", "SET", "slowlog-log-slower-than", "0");
 
             harness.redis.server(1).sigstop();
             long deadline = System.nanoTime() + ORDER_NANOS;
@@ -37,7 +37,9 @@ class ScanSlotsIT {
 
             assertThat(AgentHarness.get(reply).result()).isNotEqualTo(CommandReply.Result.DONE);
             // The agent's probe for a write pause is a script too.
-            assertThat(CopySlotsIT.ask(harness, 1, "SLOWLOG", "GET", "10000").toString().replace("EVAL, return 0", ""))
+            assertThat(CopySlotsIT.ask(harness, 1, "SLOWLOG", "GET", "10000")
+                            .toString()
+                            .replace("EVAL, return 0", ""))
                     .contains("COUNTKEYSINSLOT")
                     .doesNotContain("EVAL");
         }

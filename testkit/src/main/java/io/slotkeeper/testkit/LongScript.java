@@ -46,6 +46,11 @@ public final class LongScript implements AutoCloseable {
         }
     }
 
+    /** Whether the script has been stopped. */
+    public boolean hasEnded() {
+        return running.isDone();
+    }
+
     /** Returns when the server serves again. */
     @Override
     public void close() {

@@ -29,8 +29,8 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
 
     @Override
     public Future<Outcome> handle(Order.Release order, Permit permit) {
-        if (node.state().process() == ProcessState.UP && !node.isViewFresh()) {
-            return Future.succeededFuture(Outcome.failed("the node does not serve: BUSY"));
+        if (node.state().process() != ProcessState.GONE && !node.isViewFresh()) {
+            return Future.succeededFuture(Outcome.failed("the node does not serve: BUSY or LOADING"));
         }
         boolean checked = guardian.mayFeed(permit.guard());
         boolean gone = node.state().process() == ProcessState.GONE;

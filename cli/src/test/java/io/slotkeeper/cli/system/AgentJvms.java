@@ -227,11 +227,16 @@ final class AgentJvms implements AutoCloseable {
 
     /** Kills the node if it runs, deletes its data and starts it at once, with other options from now on. */
     RedisServer restartEmpty(String agent, UnaryOperator<RedisServerOptions> change) {
+        return reconfigure(agent, change).restartEmpty();
+    }
+
+    /** Kills the node of an agent and changes how it is started. Its files stay. */
+    RedisServer reconfigure(String agent, UnaryOperator<RedisServerOptions> change) {
         RedisServer before = servers.get(agent);
         before.close();
         RedisServer after = new RedisServer(before.binary(), change.apply(before.options()));
         servers.put(agent, after);
-        return after.restartEmpty();
+        return after;
     }
 
     /** Ends the agents only: nobody takes the end of a node for a crash once the coordinators have ended too. */

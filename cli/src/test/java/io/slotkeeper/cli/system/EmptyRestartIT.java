@@ -84,6 +84,30 @@ class EmptyRestartIT implements PrintLogs.Source {
     }
 
     @Test
+    void beforeItsAgentAndAfterConfigRewrite() {
+        History history = write();
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        cluster.agent(primary).kill9();
+
+        cluster.agents()
+                .restartEmpty(primary, options -> options.withLine("repl-diskless-sync-delay 0")
+                        .withLine("min-replicas-to-write 0"))
+                .awaitAnswering(SystemCluster.SOON);
+
+        try (RedisProbe probe = cluster.probe(primary)) {
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                    .hasMessageContaining("NOREPLICAS"));
+        }
+        Await.asserted(SystemCluster.SOON, () -> assertThat(
+                        cluster.rest().get("/v1/status").path("text").asText())
+                .contains("has restarted while its agent is down"));
+        assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean()).isFalse();
+        cluster.startMissing();
+        assertReplaced("s1", replica, history);
+    }
+
+    @Test
     void withoutTheSyncGuard() {
         History history = write();
         String primary = cluster.primary("s2");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.HashTags;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -150,11 +151,20 @@ class HalfSwitchIT implements PrintLogs.Source {
         }
     }
 
+    /** A denied command pauses the operation, although its slots finish moving. The operator resumes it after granting the command. */
+    private boolean isDone(String operation) {
+        JsonNode now = cluster.rest().get(operation);
+        if (now.path("state").asText().equals("paused")
+                && now.path("code").asText().endsWith("_REFUSES")) {
+            assertThat(cluster.cli("operations", now.path("id").asText(), "--resume")
+                            .code())
+                    .isZero();
+        }
+        return now.path("state").asText().equals("done");
+    }
+
     private void assertEndsWithAllKeys(String operation) {
-        Await.until(
-                SystemCluster.SOON,
-                () -> cluster.rest().get(operation).toString(),
-                () -> cluster.rest().get(operation).path("state").asText().equals("done"));
+        Await.until(SystemCluster.SOON, () -> cluster.rest().get(operation).toString(), () -> isDone(operation));
         try (RedisProbe owner = cluster.probe(cluster.primary("s2"))) {
             assertThat(owner.get(MOVING)).isEqualTo(MOVING);
             assertThat(owner.get(STAYING)).isEqualTo(STAYING);

@@ -72,8 +72,7 @@ class ShortFileIT implements PrintLogs.Source {
             Await.asserted(SystemCluster.SOON, () -> assertThat(follower.command("GET", "k"))
                     .isEqualTo("new"));
         }
-        RedisServer server = cluster.server(primary);
-        server.kill9();
+        RedisServer server = killPrimary();
         new AppendOnlyFile(server).cutBehindLastNote(bytes -> 0);
         server.restart().awaitAnswering(SystemCluster.SOON);
 
@@ -91,8 +90,7 @@ class ShortFileIT implements PrintLogs.Source {
 
     @Test
     void anIdlePrimaryGoesOnWithoutALeader() {
-        cluster.server(primary).kill9();
-        cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
+        killPrimary().restart().awaitAnswering(SystemCluster.SOON);
         try (RedisProbe probe = cluster.probe(primary)) {
             Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("SET", "k", "since"))
                     .isEqualTo("OK"));
@@ -101,6 +99,11 @@ class ShortFileIT implements PrintLogs.Source {
 
         assertThat(cluster.primary("s1")).isEqualTo(primary);
         assertValue(primary, "since");
+    }
+
+    /** It comes back without the boot guard, with which it would wait for a leader in any case. */
+    private RedisServer killPrimary() {
+        return cluster.agents().reconfigure(primary, options -> options.withBootGuard(false));
     }
 
     private void assertValue(String agent, String value) {

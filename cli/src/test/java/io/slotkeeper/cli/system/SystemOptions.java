@@ -189,13 +189,15 @@ final class SystemOptions implements Cloneable {
     /** To be applied to one node after the other: the first goes to the place of the first agent, and so on. */
     UnaryOperator<RedisServerOptions> redisOptions() {
         AtomicInteger agents = new AtomicInteger();
+        // Release 0.2.0 does not form a cluster from fenced nodes.
+        boolean bootGuard = release.launcher().isEmpty();
         return defaults -> {
             RedisServerOptions options = places.host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
                     .orElse(defaults)
                     .withLine(binary.debugLine())
                     .withPersistence(appendOnly || defaults.persistent());
-            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options.withBootGuard(true);
+            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options.withBootGuard(bootGuard);
             RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;

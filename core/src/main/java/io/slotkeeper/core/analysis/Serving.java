@@ -101,7 +101,7 @@ public final class Serving {
         if (view.primary().obstacle().isPresent()) {
             return Optional.of(Sentence.refusesWrites(view));
         }
-        if (said.isUnproven() && managed && !view.replicas().isEmpty()) {
+        if (said.isUnproven() && managed && view.anyReplica(replica -> !isInSync(view, replica))) {
             return Optional.of(primary + " has restarted, and its data has not been compared with its replicas' yet.");
         }
         if (said.isUnproven() && view.anyReplica(replica -> replica.isUp() && Evidence.mayOverwrite(view, replica))) {
@@ -133,5 +133,10 @@ public final class Serving {
                     + " there, because Slotkeeper does not manage this cluster; also remove the boot guard from its command line";
         }
         return said.isUnproven() ? "its data is verified" : "it has a lease";
+    }
+
+    /** A replica that receives the primary's stream holds nothing that the primary lacks. */
+    private static boolean isInSync(ShardView view, NodeSight replica) {
+        return replica.isUp() && replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
     }
 }

@@ -159,7 +159,7 @@ final class RedisPods {
                 fact("POD_IP", "status.podIP"),
                 fact("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
-                env("BOOT_GUARD", "yes"),
+                env("BOOT_GUARD", supportsBootGuard() ? "yes" : "no"),
                 env("CONF_DIR", CONF_DIR),
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),
@@ -171,6 +171,13 @@ final class RedisPods {
             environment.add(env("TLS_DIR", TLS_DIR));
         }
         return environment;
+    }
+
+    /** Coordinators before 0.3 do not form a shard from fenced nodes. A spec may still pin their image. */
+    private boolean supportsBootGuard() {
+        return !Objects.requireNonNullElse(
+                        spec.coordinators().image(), request.images().coordinator())
+                .matches(".*:v?0\\.[12]\\.[0-9][^/]*");
     }
 
     private Container agent() {

@@ -280,6 +280,15 @@ class RenderingTest {
     }
 
     @Test
+    void podsOfAnEarlierReleaseDoNotBootFenced() {
+        StatefulSet set =
+                new RedisPods(Request.ofSpec(Clusters.named("demo"), Images.ofRelease("0.2.0"), "")).render(0, 2);
+        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
+                .extracting(variable -> variable.getName() + "=" + variable.getValue())
+                .contains("BOOT_GUARD=no");
+    }
+
+    @Test
     void coordinatorsAreNotRestartedForANewSize() {
         assertThat(coordinatorTemplate("shards: 5\nreplicasPerShard: 0")).isEqualTo(coordinatorTemplate("shards: 3"));
         assertThat(coordinatorTemplate("failover: {leaseMillis: 2000}")).isNotEqualTo(coordinatorTemplate("shards: 3"));
