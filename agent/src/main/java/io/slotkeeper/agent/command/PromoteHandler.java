@@ -28,7 +28,6 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Makes the node the primary of its shard: waits until it has read the replication stream, then sends {@code CLUSTER FAILOVER TAKEOVER} and all
@@ -110,7 +109,15 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                         : catchUp.isInVainAfterRefusal(System.nanoTime()))
                 .compose(last -> last.tellsRole()
                         ? takeOverInTime(order, permit)
-                        : Future.succeededFuture(Outcome.failed("the node refuses to say how far it has read")));
+                        : node.refresh().map(read -> afterRefusal()));
+    }
+
+    /** If the script has ended since, a failure would make the leader pass over a node that can be promoted now. */
+    private Outcome afterRefusal() {
+        Outcome outcome = node.isViewFresh()
+                ? Outcome.unknown("the node was busy until now")
+                : Outcome.failed("the node refuses to say how far it has read");
+        return outcome.read();
     }
 
     /** A node that has refused a probe meanwhile has to say again which process it is. */
@@ -177,7 +184,8 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 .compose(replies ->
                         unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
                 .compose(replies -> {
-                    Outcome outcome = verified(order.slots(), error(replies)).read();
+                    Outcome outcome = verified(order.slots(), TakeoverCommands.error(replies))
+                            .read();
                     Optional<NodeId> rival = before.filter(this::isTied);
                     return rival.isEmpty()
                             ? Future.succeededFuture(outcome)
@@ -376,20 +384,5 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         boolean primary = view.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
         String state = primary ? "it owns none of the slots " + slots : "it is no primary";
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
-    }
-
-    /** In a transaction the takeover's own error comes inside EXEC's array. */
-    private static String error(List<NodeReply> replies) {
-        for (NodeReply reply : replies) {
-            if (reply.isError()) {
-                return reply.error();
-            }
-        }
-        NodeReply exec = replies.get(replies.size() - 1);
-        return IntStream.range(0, exec.size())
-                .mapToObj(i -> exec.element(i).error())
-                .filter(text -> !text.isEmpty())
-                .findFirst()
-                .orElse("");
     }
 }

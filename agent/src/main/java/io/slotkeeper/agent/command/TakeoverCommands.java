@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotCommands;
@@ -9,6 +10,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The order of a takeover and of the commands that give a replica further slots. Valkey deletes the keys of all slots that it neither owns nor
@@ -44,5 +46,20 @@ final class TakeoverCommands {
     /** The awaited ones also when it was seen to import them: their marks may have gone since. */
     private static SlotSet lent(Takeover slots, NodeView view, boolean unheard) {
         return unheard ? slots.awaited().union(slots.unmarked(view.looseEnds().open())) : slots.awaited();
+    }
+
+    /** In a transaction the takeover's own error comes inside EXEC's array. */
+    static String error(List<NodeReply> replies) {
+        for (NodeReply reply : replies) {
+            if (reply.isError()) {
+                return reply.error();
+            }
+        }
+        NodeReply exec = replies.get(replies.size() - 1);
+        return IntStream.range(0, exec.size())
+                .mapToObj(i -> exec.element(i).error())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

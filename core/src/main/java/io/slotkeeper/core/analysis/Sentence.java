@@ -3,9 +3,11 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -67,14 +69,25 @@ final class Sentence {
                 .filter(NodeSight::isCutOff)
                 .map(replica -> "Replica " + replica.name() + " has received nothing for "
                         + replica.cutOffMillis() / 1000 + " s, and lacks what was written since: "
-                        + replica.data()
-                                .map(DataReport::linkTrouble)
-                                .filter(trouble -> !trouble.isEmpty())
+                        + olderVersion(view, replica)
+                                .or(() -> replica.data()
+                                        .map(DataReport::linkTrouble)
+                                        .filter(trouble -> !trouble.isEmpty()))
                                 .orElse("its link to " + view.primary().name()
                                         + " is down; its log says why, mostly masterauth, a certificate, or"
                                         + " client-output-buffer-limit of the primary")
                         + ".")
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Only for a replica that needs a full sync: the replication stream works across versions. */
+    private static Optional<String> olderVersion(ShardView view, NodeSight replica) {
+        boolean needsFullSync = replica.view().filter(NodeView::synced).isEmpty();
+        return needsFullSync && VersionSkew.olderThan(view, view.primary()).contains(replica)
+                ? Optional.of(
+                        "it runs " + replica.release().orElseThrow() + " and probably cannot load a full sync from "
+                                + view.primary().release().orElseThrow() + "; upgrade it")
+                : Optional.empty();
     }
 
     static String primaryLoading(ShardView view) {
