@@ -62,13 +62,14 @@ final class LauncherOptions {
             "GLIBC_TUNABLES", "glibc.malloc.arena_max=1:glibc.malloc.tcache_count=0:glibc.malloc.mmap_threshold=32000");
 
     /**
-     * What runs a program with the precedence that the launcher takes for servers. Each has a session of its own here.
-     * Without the right to do so the program runs as it is.
+     * What runs a program with the precedence that the launcher takes for servers, {@code SLOTKEEPER_NICE} included. Each has a
+     * session of its own here. Without the right to do so the program runs as it is.
      */
     static final List<String> PRECEDENCE = List.of(
             "sh",
             "-c",
-            "{ echo -10 >/proc/$$/autogroup; } 2>/dev/null; renice -n -10 -p $$ >/dev/null 2>&1; exec \"$@\"",
+            "nice=${SLOTKEEPER_NICE:--10}; { echo \"$nice\" >/proc/$$/autogroup; } 2>/dev/null;"
+                    + " renice -n \"$nice\" -p $$ >/dev/null 2>&1; exec \"$@\"",
             "sh");
 
     private LauncherOptions() {}
