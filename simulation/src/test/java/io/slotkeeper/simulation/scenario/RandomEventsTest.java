@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -36,8 +37,33 @@ class RandomEventsTest {
                 cluster.run(random.nextInt(5) == 0 ? random.nextInt(3000) : random.nextInt(30));
             }
             heal(cluster, agents);
-            assertThat(cluster.runUntil(cluster::isReady, 60_000)).as("healed").isTrue();
+            assertThat(heals(cluster))
+                    .as(() -> "healed: "
+                            + cluster.leader()
+                                    .loop()
+                                    .overview(cluster.leader().now())
+                                    .text())
+                    .isTrue();
         });
+    }
+
+    /** A shard whose nodes have diverged is not ready until the operator chooses the data, with the command that the status names. */
+    private static boolean heals(StagedCluster cluster) {
+        for (int second = 0; second < 60; second++) {
+            if (cluster.runUntil(cluster::isReady, 1000)) {
+                return true;
+            }
+            String status =
+                    cluster.leader().loop().overview(cluster.leader().now()).text();
+            for (Shard shard : cluster.map().shards()) {
+                String primary = shard.primary().agent();
+                if (status.contains("`slotkeeper failover " + shard.id() + " --to " + primary + "`")) {
+                    cluster.request(
+                            new PromotionRequest(ElectionKind.FAILOVER, shard.id(), Optional.of(primary), 1000));
+                }
+            }
+        }
+        return false;
     }
 
     private static void fault(StagedCluster cluster, FakeAgent agent, Random random) {
