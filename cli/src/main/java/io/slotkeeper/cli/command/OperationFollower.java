@@ -41,7 +41,7 @@ final class OperationFollower {
      *
      * @param known the operation as a coordinator has answered it
      * @return the operation at its end
-     * @throws CommandFailure if it is aborted, paused or incomplete, if nobody tells how it is, or at Ctrl-C
+     * @throws CommandFailure if it is aborted, paused or incomplete, if no coordinator reports its state, or at Ctrl-C
      */
     String follow(String known) {
         JsonNode operation = Json.parse(known);

@@ -36,7 +36,7 @@ public sealed interface SlotOrder extends Order {
      * Count the keys of slots, whoever owns them, also those that the server hides. The reply's offset, and its figure {@link #KEYS}, is their number. {@link #ATOMIC} says
      * whether the server offers {@link MigrateSlots}, a {@link HistoryFork} where its data comes from. Changes nothing.
      *
-     * @param slots none to get the other figures only, and the node's {@link MigrationTraits}. Nobody may mark them meanwhile: the mark can be lost
+     * @param slots none to get the other figures only, and the node's {@link MigrationTraits}. They must not be marked meanwhile: the mark can be lost
      */
     record CountKeys(SlotSet slots) implements SlotOrder {
         /** Name of the figure. */
