@@ -32,26 +32,31 @@ final class Crc64 {
     static long update(long begun, byte[] bytes, int from, int to) {
         long crc = begun;
         int at = from;
-        for (; at + AT_ONCE <= to; at += AT_ONCE) {
-            crc ^= littleEndian(bytes, at);
-            long next = 0;
-            for (int i = 0; i < AT_ONCE; i++) {
-                next ^= TABLES[AT_ONCE - 1 - i][(int) (crc >>> (Byte.SIZE * i)) & BYTE];
-            }
-            crc = next;
+        // Unrolled by hand: the commands run with the C1 compiler only, which does not unroll loops.
+        long[] t0 = TABLES[0];
+        long[] t1 = TABLES[1];
+        long[] t2 = TABLES[2];
+        long[] t3 = TABLES[3];
+        long[] t4 = TABLES[4];
+        long[] t5 = TABLES[5];
+        long[] t6 = TABLES[6];
+        long[] t7 = TABLES[7];
+        for (; at <= to - AT_ONCE; at += AT_ONCE) {
+            int low = (int) crc;
+            int high = (int) (crc >>> Integer.SIZE);
+            crc = t7[(low ^ bytes[at]) & BYTE]
+                    ^ t6[((low >>> 8) ^ bytes[at + 1]) & BYTE]
+                    ^ t5[((low >>> 16) ^ bytes[at + 2]) & BYTE]
+                    ^ t4[((low >>> 24) ^ bytes[at + 3]) & BYTE]
+                    ^ t3[(high ^ bytes[at + 4]) & BYTE]
+                    ^ t2[((high >>> 8) ^ bytes[at + 5]) & BYTE]
+                    ^ t1[((high >>> 16) ^ bytes[at + 6]) & BYTE]
+                    ^ t0[((high >>> 24) ^ bytes[at + 7]) & BYTE];
         }
         for (; at < to; at++) {
-            crc = TABLES[0][(int) (crc ^ bytes[at]) & BYTE] ^ (crc >>> Byte.SIZE);
+            crc = t0[(int) (crc ^ bytes[at]) & BYTE] ^ (crc >>> Byte.SIZE);
         }
         return crc;
-    }
-
-    static long littleEndian(byte[] bytes, int at) {
-        long value = 0;
-        for (int i = Long.BYTES - 1; i >= 0; i--) {
-            value = (value << Byte.SIZE) | (bytes[at + i] & BYTE);
-        }
-        return value;
     }
 
     /** Writes a number of so many bytes, the lowest first. */

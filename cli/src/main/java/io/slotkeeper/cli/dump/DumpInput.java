@@ -5,34 +5,55 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The bytes of a dump: counts them into the checksum, and keeps those of a value while that is read. */
+/**
+ * Decodes the lengths and strings of an RDB, computes its checksum, and records the bytes of a value on request.
+ *
+ * <p>A length in the input is never trusted: memory is allocated only as the bytes arrive.
+ */
 final class DumpInput {
-    private static final int BUFFER = 1 << 16;
-    /** So much is not held on to after a long value. */
-    private static final int MUCH = 1 << 22;
+    /** The longest array that a JVM allocates, less room for the trailer of a payload. */
+    static final int MAX_ARRAY = Integer.MAX_VALUE - 64;
 
+    static final int LENGTH_32 = 0x80;
+    static final int LENGTH_64 = 0x81;
+
+    private static final int BUFFER = 1 << 16;
     private static final int SIX_BITS = 0x3f;
-    private static final int LENGTH_32 = 0x80;
-    private static final int LENGTH_64 = 0x81;
-    private static final int COMPRESSED = 3;
-    /** Arrays cannot be longer. */
-    private static final int LONGEST = Integer.MAX_VALUE - 64;
+    private static final int ENCODED = 3;
+    private static final int LZF = 3;
+    /** Joining chunks needs twice their size, so anything longer could only end in an OutOfMemoryError. */
+    private static final long MAX_VALUE = Math.min(MAX_ARRAY, Runtime.getRuntime().maxMemory() / 2);
+    /** Limit for strings that are decoded, such as key names. It leaves room for the compressed form. */
+    private static final long MAX_TEXT = MAX_VALUE / 2;
 
     private final InputStream in;
-    private final byte[] buffer = new byte[BUFFER];
+    private final byte[] buffer;
     private int at;
     private int end;
-    /** Up to where the buffer is in the checksum. */
-    private int summed;
+    /** Bytes that came before the content of the buffer. */
+    private long before;
 
     private long checksum;
-    private long before;
-    private boolean keeping;
-    private byte[] kept = new byte[BUFFER];
-    private int keptLength;
+    /** The checksum covers the buffer up to this index. */
+    private int summed;
+
+    /** Null unless bytes are being recorded. */
+    private ByteChunks recording;
+    /** The recording covers the buffer up to this index. */
+    private int recorded;
 
     DumpInput(InputStream in) {
         this.in = in;
+        this.buffer = new byte[BUFFER];
+    }
+
+    /** Reads a range of an array without copying it. {@link #position()} is the index in that array. */
+    DumpInput(byte[] bytes, int from, int to) {
+        this.in = InputStream.nullInputStream();
+        this.buffer = bytes;
+        this.at = from;
+        this.summed = to;
+        this.end = to;
     }
 
     /** Bytes read until now. */
@@ -40,34 +61,24 @@ final class DumpInput {
         return before + at;
     }
 
-    /** Begins to keep all bytes that are read, behind one that is given. */
-    void keep(int first) throws DumpFormatException {
-        keeping = true;
-        keptLength = 0;
-        put(first);
+    /** Appends all bytes that are read until {@link #stopRecording()} to the chunks. */
+    void startRecording(ByteChunks chunks) {
+        recording = chunks;
+        recorded = at;
     }
 
-    /** Ends that, and returns them with room for more at their end. */
-    byte[] kept(int room) {
-        keeping = false;
-        byte[] all = Arrays.copyOf(kept, keptLength + room);
-        if (kept.length > MUCH) {
-            kept = new byte[BUFFER];
-        }
-        return all;
+    void stopRecording() throws DumpFormatException {
+        flushRecording();
+        recording = null;
     }
 
-    private void put(int value) throws DumpFormatException {
-        makeRoom(1);
-        kept[keptLength++] = (byte) value;
-    }
-
-    private void makeRoom(int more) throws DumpFormatException {
-        if (keptLength > LONGEST - more) {
-            throw new DumpFormatException("a value before byte " + position() + " has more than 2 GiB");
-        }
-        if (keptLength + more > kept.length) {
-            kept = Arrays.copyOf(kept, (int) Math.min(LONGEST, Math.max(2L * kept.length, keptLength + (long) more)));
+    private void flushRecording() throws DumpFormatException {
+        if (recording != null) {
+            if (recording.size() + at - recorded > MAX_VALUE) {
+                throw tooLarge("a value", MAX_VALUE);
+            }
+            recording.add(buffer, recorded, at);
+            recorded = at;
         }
     }
 
@@ -75,53 +86,61 @@ final class DumpInput {
         if (at == end) {
             fill();
         }
-        int value = buffer[at++] & 0xff;
-        if (keeping) {
-            put(value);
-        }
-        return value;
+        return buffer[at++] & 0xff;
     }
 
     void skip(long count) throws IOException {
         long left = count;
-        while (left > 0) {
-            if (at == end) {
-                fill();
-            }
-            int now = (int) Math.min(left, end - at);
-            if (keeping) {
-                makeRoom(now);
-                System.arraycopy(buffer, at, kept, keptLength, now);
-                keptLength += now;
-            }
-            at += now;
-            left -= now;
+        while (left > end - at) {
+            left -= end - at;
+            at = end;
+            fill();
         }
+        at += (int) left;
     }
 
     byte[] read(int count) throws IOException {
-        byte[] bytes = new byte[count];
-        for (int done = 0; done < count; ) {
+        if (count <= end - at) {
+            at += count;
+            return Arrays.copyOfRange(buffer, at - count, at);
+        }
+        ByteChunks chunks = new ByteChunks();
+        while (chunks.size() < count) {
             if (at == end) {
                 fill();
             }
-            int now = Math.min(count - done, end - at);
-            System.arraycopy(buffer, at, bytes, done, now);
+            int now = (int) Math.min(count - chunks.size(), end - at);
+            chunks.add(buffer, at, at + now);
             at += now;
-            done += now;
         }
-        return bytes;
+        return chunks.drain(0);
+    }
+
+    /** Reads until the input ends or the limit is reached. */
+    byte[] readAtMost(int limit) throws IOException {
+        byte[] bytes = new byte[limit];
+        int count = 0;
+        while (count < limit && (at < end || tryFill())) {
+            bytes[count++] = buffer[at++];
+        }
+        return Arrays.copyOf(bytes, count);
     }
 
     private void fill() throws IOException {
+        if (!tryFill()) {
+            throw new DumpFormatException("it ends in the middle, after " + before + " bytes");
+        }
+    }
+
+    private boolean tryFill() throws IOException {
         sum();
+        flushRecording();
         before += end;
         at = 0;
         summed = 0;
+        recorded = 0;
         end = Math.max(0, in.read(buffer));
-        if (end == 0) {
-            throw new DumpFormatException("it ends in the middle, after " + before + " bytes");
-        }
+        return end > 0;
     }
 
     private void sum() {
@@ -129,18 +148,41 @@ final class DumpInput {
         summed = at;
     }
 
-    /** The checksum of all that was read until now. */
+    /** The checksum of all that was read from the stream until now. */
     long checksum() {
         sum();
         return checksum;
     }
 
-    /** A length as dumps write them. */
+    /** Reads a signed little-endian integer of 1 to 8 bytes. */
+    long littleEndian(int bytes) throws IOException {
+        long value = 0;
+        for (int i = 0; i < bytes; i++) {
+            value |= (long) read() << (Byte.SIZE * i);
+        }
+        int unused = Long.SIZE - Byte.SIZE * bytes;
+        return value << unused >> unused;
+    }
+
+    /** Reads a number in the length encoding that may use all 64 bits, such as a part of a stream ID. */
+    long number() throws IOException {
+        return number(read());
+    }
+
+    /** Reads a length or a count, which is never negative. */
     long length() throws IOException {
         return length(read());
     }
 
     private long length(int first) throws IOException {
+        long length = number(first);
+        if (length < 0) {
+            throw damaged("a length of " + Long.toUnsignedString(length));
+        }
+        return length;
+    }
+
+    private long number(int first) throws IOException {
         return switch (first >> 6) {
             case 0 -> first & SIX_BITS;
             case 1 -> (long) (first & SIX_BITS) << Byte.SIZE | read();
@@ -161,51 +203,52 @@ final class DumpInput {
         return value;
     }
 
-    /** Passes over a text, which may be written as a number or compressed. */
+    /** Skips a string, which may be stored as an integer or compressed. */
     void skipText() throws IOException {
         int first = read();
-        if (first >> 6 < COMPRESSED) {
+        int encoding = first & SIX_BITS;
+        if (first >> 6 != ENCODED) {
             skip(length(first));
-        } else if ((first & SIX_BITS) < COMPRESSED) {
-            skip(1L << (first & SIX_BITS));
-        } else if ((first & SIX_BITS) == COMPRESSED) {
+        } else if (encoding < LZF) {
+            skip(1L << encoding);
+        } else if (encoding == LZF) {
             long compressed = length();
             length();
             skip(compressed);
         } else {
-            throw damaged("a text of kind " + first);
+            throw damaged("a string of encoding " + first);
         }
     }
 
-    /** Reads a text. */
+    /** Reads and decodes a string. */
     byte[] text() throws IOException {
         int first = read();
-        if (first >> 6 < COMPRESSED) {
-            return read(fitting(length(first)));
+        int encoding = first & SIX_BITS;
+        if (first >> 6 != ENCODED) {
+            return read(textLength(length(first)));
         }
-        int kind = first & SIX_BITS;
-        if (kind < COMPRESSED) {
-            byte[] number = read(1 << kind);
-            long value = 0;
-            for (int i = number.length - 1; i >= 0; i--) {
-                value = i == number.length - 1 ? number[i] : (value << Byte.SIZE) | (number[i] & 0xff);
-            }
-            return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
+        if (encoding < LZF) {
+            return Long.toString(littleEndian(1 << encoding)).getBytes(StandardCharsets.US_ASCII);
         }
-        if (kind != COMPRESSED) {
-            throw damaged("a text of kind " + first);
+        if (encoding != LZF) {
+            throw damaged("a string of encoding " + first);
         }
-        int compressed = fitting(length());
-        int length = fitting(length());
+        int compressed = textLength(length());
+        int length = textLength(length());
         return Lzf.decompress(read(compressed), length)
-                .orElseThrow(() -> damaged("a text that cannot be decompressed"));
+                .orElseThrow(() -> damaged("a string that cannot be decompressed"));
     }
 
-    private int fitting(long length) throws DumpFormatException {
-        if (length < 0 || length > LONGEST) {
-            throw damaged("a name of " + length + " bytes");
+    private int textLength(long length) throws DumpFormatException {
+        if (length > MAX_TEXT) {
+            throw tooLarge("a string", MAX_TEXT);
         }
         return (int) length;
+    }
+
+    private DumpFormatException tooLarge(String what, long limit) {
+        return new DumpFormatException("it is damaged, or the Java heap is too small for it: " + what + " at byte "
+                + position() + " has more than " + (limit >> 20) + " MiB");
     }
 
     DumpFormatException damaged(String what) {

@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * Reads one dump from its beginning to its end, and holds it against its checksum there. Holds no more than one value at a time. Used by one
- * thread.
+ * Reads one RDB from start to end and verifies its checksum there. It holds one value at a time, which needs twice its size in heap while
+ * it is read. Not thread-safe.
  */
 public final class DumpReader {
     private static final int SLOT_IMPORT = 243;
@@ -26,17 +29,28 @@ public final class DumpReader {
     private static final int EXPIRES_SECONDS = 253;
     private static final int DATABASE = 254;
     private static final int END = 255;
-    private static final int FIRST_SIGN = 240;
+    private static final int FIRST_OPCODE = 240;
 
     private static final int MAGIC = 9;
     private static final String MAGICS = "REDIS[0-9]{4}|VALKEY[0-9]{3}";
+    private static final int FIRST_VERSION_WITH_CHECKSUM = 5;
+    private static final byte[] NO_PAYLOAD = {};
+
+    /** Redis 7 writes the first of these auxiliary fields, earlier releases the second. */
+    private static final Set<String> AOF_FIELDS = Set.of("aof-base", "aof-preamble");
+    /** The start of a command or an annotation, which may be cut off anywhere. */
+    private static final Pattern AOF_RECORD = Pattern.compile("(\\*[0-9]*|#[ -~]*)(\r\n|\r?\\z)");
+
+    private static final int EOF_MARKER_BYTES = 40;
+    private static final Pattern EOF_MARKER = Pattern.compile("[0-9a-f]{" + EOF_MARKER_BYTES + "}");
 
     private final DumpInput in;
     private final boolean payloads;
     private final int version;
     private final List<byte[]> libraries = new ArrayList<>();
-    private final ValueType[] types = new ValueType[FIRST_SIGN];
+    private final ByteChunks recorded = new ByteChunks();
     private int database;
+    private boolean aofBase;
     private boolean over;
 
     /**
@@ -48,7 +62,7 @@ public final class DumpReader {
     public DumpReader(InputStream dump, boolean payloads) throws IOException {
         this.in = new DumpInput(dump);
         this.payloads = payloads;
-        String magic = new String(in.read(MAGIC), StandardCharsets.ISO_8859_1);
+        String magic = latin1(in.read(MAGIC));
         if (!magic.matches(MAGICS)) {
             throw new DumpFormatException("it does not begin as a dump does");
         }
@@ -58,7 +72,7 @@ public final class DumpReader {
     /** Whether a file begins as dumps do. */
     public static boolean isDump(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAGIC), StandardCharsets.ISO_8859_1).matches(MAGICS);
+            return latin1(in.readNBytes(MAGIC)).matches(MAGICS);
         }
     }
 
@@ -67,66 +81,100 @@ public final class DumpReader {
         return List.copyOf(libraries);
     }
 
+    /** Whether the server wrote this RDB as the base of an AOF. Known after the first call of {@link #next()}. */
+    public boolean isAofBase() {
+        return aofBase;
+    }
+
     /**
-     * The next key; empty at the end.
+     * The next key; empty at the end. It never waits for bytes beyond the end of the RDB.
      *
-     * @throws DumpFormatException if the dump is damaged, or holds what is newer than this program
+     * @throws DumpFormatException if the RDB is damaged, or holds what is newer than this program
      */
     public Optional<DumpedKey> next() throws IOException {
         long expires = 0;
         while (!over) {
-            int sign = in.read();
-            if (sign < FIRST_SIGN) {
-                return Optional.of(key(sign, expires));
+            int opcode = in.read();
+            if (opcode < FIRST_OPCODE || (opcode == KeyMetadata.OPCODE && !ValueType.isOfValkey(version))) {
+                return Optional.of(key(opcode, expires));
             }
-            switch (sign) {
-                case EXPIRES_MILLIS -> expires = Crc64.littleEndian(in.read(Long.BYTES), 0);
-                case EXPIRES_SECONDS -> {
-                    byte[] wide = new byte[Long.BYTES];
-                    System.arraycopy(in.read(Integer.BYTES), 0, wide, 0, Integer.BYTES);
-                    expires = Crc64.littleEndian(wide, 0) * 1000;
-                }
-                case DATABASE -> database = (int) in.length();
+            switch (opcode) {
+                // 0 stands for no TTL here and in RESTORE, so earlier times become 1.
+                case EXPIRES_MILLIS -> expires = Math.max(1, in.littleEndian(Long.BYTES));
+                case EXPIRES_SECONDS -> expires = Math.max(1, in.littleEndian(Integer.BYTES) * 1000);
+                case DATABASE -> selectDatabase();
                 case LIBRARY -> libraries.add(in.text());
+                case AUX -> auxiliaryField();
                 case END -> end();
-                default -> pass(sign);
+                default -> skip(opcode);
             }
         }
         return Optional.empty();
     }
 
-    /** What a server writes for itself. */
-    private void pass(int sign) throws IOException {
-        switch (sign) {
-            case IDLE -> in.length();
-            case FREQUENCY -> in.read();
-            case AUX -> {
-                in.skipText();
-                in.skipText();
-            }
-            case SIZES -> {
-                in.length();
-                in.length();
-            }
-            case SLOT_INFO -> {
-                in.length();
-                in.length();
-                in.length();
-            }
-            case SLOT_IMPORT -> passSlotImport();
-            case MODULE_AUX -> {
-                in.length();
-                ValueShape.module(in);
-            }
-            default -> throw newer("a sign " + sign);
+    /**
+     * Checks that the input ends with the RDB, or with the EOF marker of a diskless sync, which {@code redis-cli --rdb -} leaves there.
+     * Call it once, after {@link #next()} has returned empty.
+     *
+     * @throws AofException if commands or AOF annotations follow
+     * @throws DumpFormatException if other bytes follow
+     */
+    public void requireEndOfFile() throws IOException {
+        if (!over) {
+            throw new IllegalStateException("the RDB has not been read to its end");
+        }
+        long end = in.position();
+        String rest = latin1(in.readAtMost(EOF_MARKER_BYTES + 1));
+        if (rest.isEmpty() || EOF_MARKER.matcher(rest).matches()) {
+            return;
+        }
+        if (AOF_RECORD.matcher(rest).lookingAt()) {
+            throw new AofException("it is an AOF: commands follow its RDB preamble at byte " + end);
+        }
+        throw new DumpFormatException("it is damaged: unexpected bytes follow the end of the RDB at byte " + end);
+    }
+
+    private void selectDatabase() throws IOException {
+        long number = in.length();
+        if (number > Integer.MAX_VALUE) {
+            throw in.damaged("database " + number);
+        }
+        database = (int) number;
+    }
+
+    private void auxiliaryField() throws IOException {
+        if (AOF_FIELDS.contains(latin1(in.text()))) {
+            aofBase |= latin1(in.text()).equals("1");
+        } else {
+            in.skipText();
         }
     }
 
-    /** The name and the ranges of an atomic migration that Valkey takes in. Redis has the same sign for something else. */
-    private void passSlotImport() throws IOException {
-        if (!ValueType.isOfValkey(version)) {
-            throw newer("a sign " + SLOT_IMPORT);
+    /** Skips a record that only matters to the server. */
+    private void skip(int opcode) throws IOException {
+        switch (opcode) {
+            case IDLE -> in.number();
+            case FREQUENCY -> in.read();
+            case SIZES -> {
+                in.number();
+                in.number();
+            }
+            case SLOT_INFO -> {
+                in.number();
+                in.number();
+                in.number();
+            }
+            case SLOT_IMPORT -> skipSlotImport();
+            case MODULE_AUX -> {
+                in.number();
+                ValueShape.module(in);
+            }
+            default -> throw newer("opcode " + opcode);
         }
+    }
+
+    /** Skips the name and the slot ranges of an atomic migration that Valkey is importing. */
+    private void skipSlotImport() throws IOException {
         in.skipText();
         for (long ranges = in.length(); ranges > 0; ranges--) {
             in.length();
@@ -139,31 +187,56 @@ public final class DumpReader {
                 + " of the format, which is newer than this Slotkeeper, or it is damaged at byte " + in.position());
     }
 
-    private DumpedKey key(int tag, long expires) throws IOException {
-        if (types[tag] == null) {
-            types[tag] = ValueType.of(tag, version).orElseThrow(() -> newer("a value of type " + tag));
-        }
-        ValueType type = types[tag];
+    /** The file has metadata, type, name and value. The payload has the same bytes without the name. */
+    private DumpedKey key(int opcode, long expires) throws IOException {
         long begin = in.position();
-        byte[] name = in.text();
-        if (!payloads) {
-            type.shape().skip(in);
-            return new DumpedKey(database, name, expires, in.position() - begin, new byte[0]);
+        Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
+        boolean hasMetadata = opcode == KeyMetadata.OPCODE;
+        int tag = hasMetadata ? typeAfterMetadata(features) : opcode;
+        ValueType type = ValueType.of(tag, version).orElse(null);
+        if (type == null) {
+            throw newer("a value of type " + tag);
         }
-        in.keep(type.tag());
-        type.shape().skip(in);
-        byte[] payload = in.kept(DumpPayload.TRAILER);
-        DumpPayload.seal(payload, type);
-        return new DumpedKey(database, name, expires, in.position() - begin, payload);
+        byte[] name = in.text();
+        recordFrom(tag);
+        type.shape().scan(in, features);
+        in.stopRecording();
+        byte[] payload = NO_PAYLOAD;
+        if (payloads) {
+            payload = recorded.drain(DumpPayload.TRAILER);
+            DumpPayload.seal(payload, DumpPayload.earliestVersion(type, hasMetadata));
+        }
+        return new DumpedKey(database, name, expires, in.position() - begin, type, features, payload);
+    }
+
+    private int typeAfterMetadata(Set<ValueFeature> features) throws IOException {
+        recordFrom(KeyMetadata.OPCODE);
+        KeyMetadata.scan(in, features);
+        in.stopRecording();
+        return in.read();
+    }
+
+    private void recordFrom(int firstByte) {
+        if (payloads) {
+            recorded.add(firstByte);
+            in.startRecording(recorded);
+        }
     }
 
     private void end() throws IOException {
         over = true;
+        if (version < FIRST_VERSION_WITH_CHECKSUM) {
+            return;
+        }
         long computed = in.checksum();
-        long written = Crc64.littleEndian(in.read(Long.BYTES), 0);
+        long written = in.littleEndian(Long.BYTES);
         // A server with `rdbchecksum no` writes 0.
         if (written != 0 && written != computed) {
             throw new DumpFormatException("it is damaged: its checksum is wrong");
         }
+    }
+
+    private static String latin1(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 }

@@ -7,11 +7,16 @@ final class Lzf {
     private static final int BYTE = 0xff;
     private static final int LONGEST_LITERAL = 32;
     private static final int LONG_COPY = 7;
+    /** The longest back reference has 3 bytes and yields 264. */
+    private static final int MAX_EXPANSION = 88;
 
     private Lzf() {}
 
     /** The text; empty when the input does not lead to one of this length. */
     static Optional<byte[]> decompress(byte[] in, int length) {
+        if (length > (long) in.length * MAX_EXPANSION) {
+            return Optional.empty();
+        }
         byte[] out = new byte[length];
         int at = 0;
         int done = 0;

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.dump;
 
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -31,19 +30,28 @@ enum ValueType {
     STREAM_2(19, 10, ValueShape.STREAM_2),
     SET_LISTPACK(20, 11, ValueShape.TEXT),
     STREAM_3(21, 11, ValueShape.STREAM_3),
-    HASH_WITH_TIMES(22, Dialect.VALKEY, ValueShape.PAIRS_WITH_TIMES),
-    HASH_METADATA(24, 12, ValueShape.EXPIRING_PAIRS),
-    HASH_LISTPACK_EX(25, 12, ValueShape.EXPIRING_TEXT),
+    HASH_WITH_TIMES(22, Dialect.VALKEY, ValueShape.VALKEY_TTL_TABLE),
+    /** Only the release candidates of Redis 7.4 wrote this type and the next. */
+    HASH_METADATA_PRE_GA(22, 12, ValueShape.TTL_TABLE_PRE_GA),
+    HASH_LISTPACK_EX_PRE_GA(23, 12, ValueShape.TTL_LISTPACK_PRE_GA),
+    HASH_METADATA(24, 12, ValueShape.TTL_TABLE),
+    HASH_LISTPACK_EX(25, 12, ValueShape.TTL_LISTPACK),
     STREAM_4(26, 13, ValueShape.STREAM_4),
     STREAM_5(27, 14, ValueShape.STREAM_5),
     ARRAY(28, 14, ValueShape.ARRAY);
 
-    /** Where the two servers part: since this version dumps are Valkey's, and its numbers mean other things. */
-    private static final class Dialect {
+    /** Where the formats of Redis and Valkey diverge. */
+    static final class Dialect {
+        /** The first version of Valkey's own format, in which new type numbers have other meanings. */
         static final int VALKEY = 80;
         /** The last version that both have. */
         static final int COMMON = 11;
+
+        private Dialect() {}
     }
+
+    private static final ValueType[] IN_REDIS = byTag(false);
+    private static final ValueType[] IN_VALKEY = byTag(true);
 
     private final int tag;
     private final int since;
@@ -57,10 +65,17 @@ enum ValueType {
 
     /** The type with this tag in a dump of this version; absent when it is newer than this program. */
     static Optional<ValueType> of(int tag, int version) {
-        return Arrays.stream(values())
-                .filter(type -> type.tag == tag)
-                .filter(type -> type.since <= Dialect.COMMON || isOfValkey(type.since) == isOfValkey(version))
-                .findFirst();
+        return Optional.ofNullable((isOfValkey(version) ? IN_VALKEY : IN_REDIS)[tag]);
+    }
+
+    private static ValueType[] byTag(boolean valkey) {
+        ValueType[] types = new ValueType[1 << Byte.SIZE];
+        for (ValueType type : values()) {
+            if (type.since <= Dialect.COMMON || isOfValkey(type.since) == valkey) {
+                types[type.tag] = type;
+            }
+        }
+        return types;
     }
 
     static boolean isOfValkey(int version) {
@@ -73,6 +88,10 @@ enum ValueType {
 
     int since() {
         return since;
+    }
+
+    boolean isStream() {
+        return shape.streamEncoding() > 0;
     }
 
     ValueShape shape() {

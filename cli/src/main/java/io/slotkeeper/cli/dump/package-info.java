@@ -1,2 +1,2 @@
-/** Reads the dumps that servers write (RDB): finds each key with its value as {@code RESTORE} takes it. */
+/** Reads RDB files, yields each key with its value as {@code RESTORE} takes it, and converts values for other servers. */
 package io.slotkeeper.cli.dump;

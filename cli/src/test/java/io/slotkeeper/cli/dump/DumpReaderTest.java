@@ -68,9 +68,9 @@ class DumpReaderTest {
         assertThatThrownBy(() -> read(dump("REDIS0019", 99, true)))
                 .isInstanceOf(DumpFormatException.class)
                 .hasMessageContaining("a value of type 99 of version 19");
-        assertThatThrownBy(() -> read(dump("REDIS0012", 22, true)))
-                .as("Valkey's type in a dump of Redis")
-                .hasMessageContaining("type 22");
+        assertThatThrownBy(() -> read(dump("VALKEY080", 24, true)))
+                .as("a type of Redis in an RDB of Valkey")
+                .hasMessageContaining("type 24");
     }
 
     @Test
