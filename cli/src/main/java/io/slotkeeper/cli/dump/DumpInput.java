@@ -203,21 +203,22 @@ final class DumpInput {
         return value;
     }
 
-    /** Skips a string, which may be stored as an integer or compressed. */
-    void skipText() throws IOException {
+    /** Skips a string, which may be stored as an integer or compressed, and returns its uncompressed size. */
+    long skipText() throws IOException {
         int first = read();
         int encoding = first & SIX_BITS;
-        if (first >> 6 != ENCODED) {
-            skip(length(first));
-        } else if (encoding < LZF) {
-            skip(1L << encoding);
-        } else if (encoding == LZF) {
-            long compressed = length();
-            length();
-            skip(compressed);
-        } else {
+        if (first >> 6 != ENCODED || encoding < LZF) {
+            long length = first >> 6 == ENCODED ? 1L << encoding : length(first);
+            skip(length);
+            return length;
+        }
+        if (encoding != LZF) {
             throw damaged("a string of encoding " + first);
         }
+        long compressed = length();
+        long length = length();
+        skip(compressed);
+        return length;
     }
 
     /** Reads and decodes a string. */

@@ -5,7 +5,6 @@ import java.util.EnumSet;
 
 /** Rewrites a payload in another encoding of the same data type. {@link RdbDialect} chooses that encoding. */
 final class PayloadConverter {
-    private static final int PLAIN_NODE = 1;
     private static final int LONGEST_SCORE = 252;
 
     private final DumpInput in;
@@ -87,7 +86,7 @@ final class PayloadConverter {
 
     private void list() throws IOException {
         for (long nodes = in.length(); nodes > 0; nodes--) {
-            if (in.length() == PLAIN_NODE) {
+            if (in.length() == AmbiguousListNodes.PLAIN_NODE) {
                 long from = in.position();
                 in.skipText();
                 out.copy(from, in.position());

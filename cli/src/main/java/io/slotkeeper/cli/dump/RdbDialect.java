@@ -126,31 +126,30 @@ public record RdbDialect(int redisVersion, int valkeyVersion) {
      *     rewritten in place, as by {@link DumpPayload#portable}.
      */
     public byte[] adapt(byte[] payload) {
-        if (payload.length <= DumpPayload.TRAILER || loads(DumpPayload.version(payload))) {
-            return payload;
-        }
-        return DumpPayload.header(payload).map(header -> adapt(payload, header)).orElse(payload);
-    }
-
-    private byte[] adapt(byte[] payload, DumpPayload.Header header) {
-        if (header.hasKeyMetadata() && !loads(KeyMetadata.SINCE)) {
-            return payload;
-        }
-        if (loads(header.type().since())) {
-            return DumpPayload.portable(payload);
-        }
         try {
-            Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
-            DumpInput value = header.value(payload);
-            header.type().shape().scan(value, features);
-            Optional<ValueType> target = substitute(header.type(), features);
-            // Bytes after the value would be state that this program does not know and would drop.
-            boolean understood = value.position() == payload.length - DumpPayload.TRAILER;
-            return understood && target.isPresent() ? PayloadConverter.convert(payload, header, target.get()) : payload;
+            Optional<DumpPayload.Header> header = DumpPayload.header(payload);
+            return header.isPresent() ? adapt(payload, header.get()) : payload;
         } catch (IOException malformed) {
             // RESTORE rejects the payload, and the caller reports that with the name of the key.
             return payload;
         }
+    }
+
+    private byte[] adapt(byte[] payload, DumpPayload.Header header) throws IOException {
+        if (header.hasKeyMetadata() && !loads(KeyMetadata.SINCE)) {
+            return payload;
+        }
+        if (loads(header.type().since())) {
+            byte[] loadable = AmbiguousListNodes.rewrite(payload, header);
+            return loads(DumpPayload.version(loadable)) ? loadable : DumpPayload.portable(loadable);
+        }
+        Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
+        DumpInput value = header.value(payload);
+        header.type().shape().scan(value, features);
+        Optional<ValueType> target = substitute(header.type(), features);
+        // Bytes after the value would be state that this program does not know and would drop.
+        boolean understood = value.position() == payload.length - DumpPayload.TRAILER;
+        return understood && target.isPresent() ? PayloadConverter.convert(payload, header, target.get()) : payload;
     }
 
     /** The best other encoding of a value that this server loads. */
