@@ -1,8 +1,10 @@
 package io.slotkeeper.cli.dump;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Iterates over a listpack, the compact encoding of small collections. Each element is a string or an integer. */
 final class Listpack {
@@ -17,6 +19,8 @@ final class Listpack {
     private int textLength;
 
     private int textStart;
+    /** The size of the current element without its back length. */
+    private int size;
 
     Listpack(byte[] bytes) throws DumpFormatException {
         if (bytes.length <= HEADER_BYTES || (bytes[bytes.length - 1] & 0xff) != END) {
@@ -24,6 +28,31 @@ final class Listpack {
         }
         this.bytes = bytes;
         this.in = new DumpInput(bytes, HEADER_BYTES, bytes.length - 1);
+    }
+
+    /** Returns a copy with the given {@link ListpackPadding}; empty if the listpack already has it. */
+    static Optional<byte[]> repadded(byte[] bytes, boolean padded) throws DumpFormatException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int copied = 0;
+        for (Listpack elements = new Listpack(bytes); elements.hasNext(); ) {
+            int start = (int) elements.in.position();
+            elements.next();
+            int backLength = start + elements.size;
+            boolean affected = elements.size == (1 << 14) - 1 || elements.size == (1 << 21) - 1;
+            if (affected && padded != (bytes[backLength] == 0)) {
+                // The padded form begins with 00 ff where the compact form has 7f.
+                out.write(bytes, copied, backLength - copied);
+                out.writeBytes(padded ? new byte[] {0, -1} : new byte[] {0x7f});
+                copied = backLength + (padded ? 1 : 2);
+            }
+        }
+        if (copied == 0) {
+            return Optional.empty();
+        }
+        out.write(bytes, copied, bytes.length - copied);
+        byte[] repadded = out.toByteArray();
+        Crc64.putLittleEndian(repadded.length, repadded, 0, Integer.BYTES);
+        return Optional.of(repadded);
     }
 
     boolean hasNext() {
@@ -81,7 +110,8 @@ final class Listpack {
                 default -> throw damaged();
             }
         }
-        in.skip(backLengthBytes(in.position() - start));
+        size = (int) (in.position() - start);
+        in.skip(backLengthBytes());
     }
 
     private void text(int length) throws IOException {
@@ -93,12 +123,9 @@ final class Listpack {
         in.skip(length);
     }
 
-    /**
-     * Each element ends with its own size, in 7 bits per byte. For a size that exactly fills 2, 3 or 4 such bytes, some servers
-     * write one more byte, which is a leading zero.
-     */
-    private int backLengthBytes(long size) {
-        int needed = (Long.SIZE - Long.numberOfLeadingZeros(size) + 6) / 7;
+    /** Each element ends with its own size, in 7 bits per byte. See {@link ListpackPadding} for the leading zero. */
+    private int backLengthBytes() {
+        int needed = (Integer.SIZE - Integer.numberOfLeadingZeros(size) + 6) / 7;
         return bytes[(int) in.position()] == 0 ? needed + 1 : needed;
     }
 

@@ -86,7 +86,7 @@ final class PayloadConverter {
 
     private void list() throws IOException {
         for (long nodes = in.length(); nodes > 0; nodes--) {
-            if (in.length() == AmbiguousListNodes.PLAIN_NODE) {
+            if (in.length() == ValueShape.PLAIN_NODE) {
                 long from = in.position();
                 in.skipText();
                 out.copy(from, in.position());

@@ -26,24 +26,30 @@ import java.util.regex.Pattern;
  *
  * @param redisVersion the highest RDB version of Redis that the server loads; Valkey loads up to 11
  * @param valkeyVersion the highest RDB version of Valkey (80 and above) that it loads; 0 for none
+ * @param padding the form of listpacks that it can read
  */
-public record RdbDialect(int redisVersion, int valkeyVersion) {
+public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding padding) {
     private static final Pattern REDIS = versionField("redis_version");
     private static final Pattern VALKEY = versionField("valkey_version");
 
-    private record Release(int major, int minor, int rdbVersion) {}
+    private record Release(int major, int minor, int rdbVersion, ListpackPadding padding) {}
 
-    /** The releases of Redis that changed the format, newest first. */
+    /** The releases that changed the format, newest first. */
     private static final List<Release> REDIS_RELEASES = List.of(
-            new Release(8, 8, 14),
-            new Release(8, 6, 13),
-            new Release(7, 4, 12),
-            new Release(7, 2, 11),
-            new Release(7, 0, 10),
-            new Release(5, 0, 9),
-            new Release(4, 0, 8),
-            new Release(3, 2, 7),
-            new Release(0, 0, 6));
+            new Release(8, 8, 14, ListpackPadding.COMPACT),
+            new Release(8, 6, 13, ListpackPadding.UNKNOWN),
+            new Release(7, 4, 12, ListpackPadding.UNKNOWN),
+            new Release(7, 2, 11, ListpackPadding.UNKNOWN),
+            new Release(7, 0, 10, ListpackPadding.PADDED),
+            new Release(5, 0, 9, ListpackPadding.PADDED),
+            new Release(4, 0, 8, ListpackPadding.PADDED),
+            new Release(3, 2, 7, ListpackPadding.PADDED),
+            new Release(0, 0, 6, ListpackPadding.PADDED));
+
+    private static final List<Release> VALKEY_RELEASES = List.of(
+            new Release(9, 1, ValueType.Dialect.VALKEY, ListpackPadding.COMPACT),
+            new Release(9, 0, ValueType.Dialect.VALKEY, ListpackPadding.UNKNOWN),
+            new Release(0, 0, 0, ListpackPadding.UNKNOWN));
 
     private static final List<ValueType> STREAMS_NEWEST_FIRST =
             List.of(ValueType.STREAM_4, ValueType.STREAM_3, ValueType.STREAM_2, ValueType.STREAM);
@@ -61,25 +67,32 @@ public record RdbDialect(int redisVersion, int valkeyVersion) {
     public static RdbDialect of(String infoServer) {
         Matcher valkey = VALKEY.matcher(infoServer);
         if (valkey.find()) {
-            boolean ownFormat = Integer.parseInt(valkey.group(1)) >= 9;
-            return new RdbDialect(ValueType.Dialect.COMMON, ownFormat ? ValueType.Dialect.VALKEY : 0);
+            Release release = find(valkey, VALKEY_RELEASES);
+            return new RdbDialect(ValueType.Dialect.COMMON, release.rdbVersion(), release.padding());
         }
         Matcher redis = REDIS.matcher(infoServer);
         if (!redis.find()) {
             throw new IllegalArgumentException("INFO server has no redis_version");
         }
-        int major = Integer.parseInt(redis.group(1));
-        int minor = Integer.parseInt(redis.group(2));
-        Release release = REDIS_RELEASES.stream()
+        Release release = find(redis, REDIS_RELEASES);
+        return new RdbDialect(release.rdbVersion(), 0, release.padding());
+    }
+
+    private static Release find(Matcher version, List<Release> releases) {
+        int major = Integer.parseInt(version.group(1));
+        int minor = Integer.parseInt(version.group(2));
+        return releases.stream()
                 .filter(known -> major > known.major() || (major == known.major() && minor >= known.minor()))
                 .findFirst()
                 .orElseThrow();
-        return new RdbDialect(release.rdbVersion(), 0);
     }
 
     /** What both servers load. Redis 7.4 and Valkey 9 have no common encoding for field TTLs. */
     public RdbDialect commonWith(RdbDialect other) {
-        return new RdbDialect(Math.min(redisVersion, other.redisVersion), Math.min(valkeyVersion, other.valkeyVersion));
+        return new RdbDialect(
+                Math.min(redisVersion, other.redisVersion),
+                Math.min(valkeyVersion, other.valkeyVersion),
+                padding == other.padding ? padding : ListpackPadding.UNKNOWN);
     }
 
     /** Why the key cannot be converted for this server; empty if it can, or need not be. The key needs no payload. */
@@ -119,7 +132,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion) {
     }
 
     /**
-     * Returns a payload that this server loads: the same array if it knows the encoding, else a converted copy. A payload that has an
+     * Returns a payload that this server loads: the same array if it can read the value as it is, else a converted copy. A payload that has an
      * obstacle, an unknown type or damage is returned unchanged, so {@code RESTORE} rejects it.
      *
      * @param payload from {@link DumpReader} or {@code DUMP}. If only the RDB version of a {@code DUMP} reply is too high, its trailer is
@@ -140,7 +153,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion) {
             return payload;
         }
         if (loads(header.type().since())) {
-            byte[] loadable = AmbiguousListNodes.rewrite(payload, header);
+            byte[] loadable = ListpackRepadder.repad(payload, header, padding);
             return loads(DumpPayload.version(loadable)) ? loadable : DumpPayload.portable(loadable);
         }
         Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
@@ -149,7 +162,11 @@ public record RdbDialect(int redisVersion, int valkeyVersion) {
         Optional<ValueType> target = substitute(header.type(), features);
         // Bytes after the value would be state that this program does not know and would drop.
         boolean understood = value.position() == payload.length - DumpPayload.TRAILER;
-        return understood && target.isPresent() ? PayloadConverter.convert(payload, header, target.get()) : payload;
+        if (!understood || target.isEmpty()) {
+            return payload;
+        }
+        byte[] converted = PayloadConverter.convert(payload, header, target.get());
+        return ListpackRepadder.repad(converted, new DumpPayload.Header(target.get(), header.typeIndex()), padding);
     }
 
     /** The best other encoding of a value that this server loads. */

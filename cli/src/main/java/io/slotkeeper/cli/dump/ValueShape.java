@@ -26,6 +26,9 @@ enum ValueShape {
     VALKEY_TTL_TABLE,
     MODULE;
 
+    /** The container kind of a list node that holds one element as a string instead of a listpack. */
+    static final int PLAIN_NODE = 1;
+
     /** Score lengths from here on stand for NaN and the infinities. */
     private static final int FIRST_SPECIAL_SCORE = 253;
 

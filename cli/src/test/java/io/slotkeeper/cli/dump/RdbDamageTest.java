@@ -81,7 +81,10 @@ class RdbDamageTest {
         for (byte[] file : FILES) {
             keys(file, true).forEach(key -> payloads.add(key.payload()));
         }
-        List<RdbDialect> dialects = List.of(new RdbDialect(9, 0), new RdbDialect(13, 0), new RdbDialect(11, 80));
+        List<RdbDialect> dialects = List.of(
+                new RdbDialect(9, 0, ListpackPadding.PADDED),
+                new RdbDialect(13, 0, ListpackPadding.UNKNOWN),
+                new RdbDialect(11, 80, ListpackPadding.COMPACT));
         Property.check(3000, input -> {
             byte[] valid = input.draw("payload", oneOf(payloads));
             byte[] value = Arrays.copyOf(valid, valid.length - DumpPayload.TRAILER);

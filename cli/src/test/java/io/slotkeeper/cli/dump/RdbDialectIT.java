@@ -66,6 +66,9 @@ class RdbDialectIT {
         List<DumpedKey> withoutPayloads = RdbBytes.keys(FILES.get(from), false);
         for (int i = 0; i < keys.size(); i++) {
             String name = new String(keys.get(i).name(), StandardCharsets.US_ASCII);
+            if (name.startsWith("padded") && dialect.padding() == ListpackPadding.UNKNOWN) {
+                continue;
+            }
             boolean refused = isRefused(name, target);
             assertThat(dialect.obstacle(withoutPayloads.get(i)).isPresent()).as(name).isEqualTo(refused);
             assertThat(dialect.loss(withoutPayloads.get(i)).isPresent())

@@ -14,35 +14,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RdbDialectTest {
-    private static final RdbDialect REDIS_6 = new RdbDialect(9, 0);
-    private static final RdbDialect REDIS_7_0 = new RdbDialect(10, 0);
-    private static final RdbDialect REDIS_8_6 = new RdbDialect(13, 0);
-    private static final RdbDialect REDIS_8_8 = new RdbDialect(14, 0);
-    private static final RdbDialect VALKEY_9 = new RdbDialect(11, 80);
+    private static final RdbDialect REDIS_6 = new RdbDialect(9, 0, ListpackPadding.PADDED);
+    private static final RdbDialect REDIS_7_0 = new RdbDialect(10, 0, ListpackPadding.PADDED);
+    private static final RdbDialect REDIS_8_6 = new RdbDialect(13, 0, ListpackPadding.UNKNOWN);
+    private static final RdbDialect REDIS_8_8 = new RdbDialect(14, 0, ListpackPadding.COMPACT);
+    private static final RdbDialect VALKEY_9 = new RdbDialect(11, 80, ListpackPadding.COMPACT);
     private static final byte[] ONE_FIELD = bytes(0x80, 0, 0, 0, 1);
 
     @ParameterizedTest
     @CsvSource({
-        "5.0.14, , 9, 0",
-        "6.2.6, , 9, 0",
-        "7.0.15, , 10, 0",
-        "7.2.4, , 11, 0",
-        "7.4.0, , 12, 0",
-        "8.4.1, , 12, 0",
-        "8.6.0, , 13, 0",
-        "8.8.0, , 14, 0",
-        "8.10.0, , 14, 0",
-        "255.255.255, , 14, 0",
-        "7.2.4, 7.2.5, 11, 0",
-        "7.2.4, 8.1.3, 11, 0",
-        "7.2.4, 9.0.0, 11, 80",
-        "7.2.4, 10.0.0, 11, 80"
+        "5.0.14, , 9, 0, PADDED",
+        "6.2.6, , 9, 0, PADDED",
+        "7.0.15, , 10, 0, PADDED",
+        "7.2.4, , 11, 0, UNKNOWN",
+        "7.4.0, , 12, 0, UNKNOWN",
+        "8.4.1, , 12, 0, UNKNOWN",
+        "8.6.0, , 13, 0, UNKNOWN",
+        "8.8.0, , 14, 0, COMPACT",
+        "8.10.0, , 14, 0, COMPACT",
+        "255.255.255, , 14, 0, COMPACT",
+        "7.2.4, 7.2.5, 11, 0, UNKNOWN",
+        "7.2.4, 8.1.3, 11, 0, UNKNOWN",
+        "7.2.4, 9.0.0, 11, 80, UNKNOWN",
+        "7.2.4, 9.1.0, 11, 80, COMPACT",
+        "7.2.4, 10.0.0, 11, 80, COMPACT"
     })
-    void theDialectFollowsTheRelease(String redis, String valkey, int redisVersion, int valkeyVersion) {
+    void theDialectFollowsTheRelease(
+            String redis, String valkey, int redisVersion, int valkeyVersion, ListpackPadding padding) {
         String info = "# Server\r\nredis_version:" + redis + "\r\n"
                 + (valkey == null ? "" : "valkey_version:" + valkey + "\r\n");
 
-        assertThat(RdbDialect.of(info)).isEqualTo(new RdbDialect(redisVersion, valkeyVersion));
+        assertThat(RdbDialect.of(info)).isEqualTo(new RdbDialect(redisVersion, valkeyVersion, padding));
     }
 
     @Test
@@ -52,8 +54,9 @@ class RdbDialectTest {
 
     @Test
     void aMixedClusterLoadsWhatAllItsServersLoad() {
-        assertThat(REDIS_8_8.commonWith(VALKEY_9)).isEqualTo(new RdbDialect(11, 0));
+        assertThat(REDIS_8_8.commonWith(VALKEY_9)).isEqualTo(new RdbDialect(11, 0, ListpackPadding.COMPACT));
         assertThat(VALKEY_9.commonWith(VALKEY_9)).isEqualTo(VALKEY_9);
+        assertThat(REDIS_7_0.commonWith(VALKEY_9).padding()).isEqualTo(ListpackPadding.UNKNOWN);
     }
 
     @Test
@@ -135,6 +138,23 @@ class RdbDialectTest {
         assertThat(REDIS_8_6.loss(used)).isEmpty();
         assertThat(VALKEY_9.loss(key("REDIS0014", false, 27, "k", stream(5, false, false))))
                 .isEmpty();
+    }
+
+    @Test
+    void aListpackGetsThePaddingOfTheTarget() {
+        byte[] padded = listWithLongElement(bytes(0, 0xff, 0xff));
+        byte[] compact = listWithLongElement(bytes(0x7f, 0xff));
+
+        assertThat(REDIS_8_8.adapt(padded)).isEqualTo(compact);
+        assertThat(REDIS_7_0.adapt(compact)).isEqualTo(padded);
+        assertThat(REDIS_7_0.adapt(padded)).isSameAs(padded);
+        assertThat(REDIS_8_6.adapt(compact)).isSameAs(compact);
+    }
+
+    private static byte[] listWithLongElement(byte[] backLength) {
+        int sizeLow = 6 + backLength.length;
+        byte[] element = bytes(0xf0, 0xfa, 0x3f, 0, 0, new byte[16_378], backLength);
+        return payload(10, 18, 1, 2, bytes(0x80, 0, 0, 0x40, sizeLow), bytes(sizeLow, 0x40, 0, 0, 1, 0), element, 0xff);
     }
 
     @Test

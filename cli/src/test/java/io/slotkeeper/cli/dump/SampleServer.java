@@ -53,8 +53,9 @@ final class SampleServer implements AutoCloseable {
         String numbers = "0 127 128 -1 4095 -4096 -4097 32767 -32769 8388608 -2147483649 9223372036854775807";
         run("SET string value");
         run("RPUSH list " + numbers + " " + "a".repeat(70) + " " + "b".repeat(5000));
-        // With its header, the first element has the size at which the length behind it gets an extra byte.
-        run("RPUSH edge " + "c".repeat(16_378) + " after");
+        if (dialect.padding() != ListpackPadding.UNKNOWN) {
+            fillPaddedSizes();
+        }
         run("SADD set a " + numbers);
         run("HSET hash a b " + numbers);
         run("ZADD zset -inf a 1.5 b 7 c inf d 1e-300 e");
@@ -74,6 +75,14 @@ final class SampleServer implements AutoCloseable {
             run("XNACK released group FAIL IDS 1 2-1");
             run("ARSET array 0 a");
         }
+    }
+
+    /** Strings of the lengths that {@link ListpackPadding} affects. */
+    private void fillPaddedSizes() {
+        String shorter = "c".repeat(16_378);
+        String longer = "d".repeat(2_097_146);
+        run("RPUSH padded-list " + shorter + " after " + longer);
+        run("XADD padded-stream 1-1 a " + shorter + " b " + shorter + " c " + longer + " d after");
     }
 
     private void fillHash(String key, int fields) {
