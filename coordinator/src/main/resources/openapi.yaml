@@ -509,6 +509,29 @@ paths:
         '500': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Problem'}
         '504': {$ref: '#/components/responses/Problem'}
+  /v1/declared/check:
+    post:
+      operationId: checkDeclaration
+      tags: [cluster]
+      summary: Check a declaration without changing anything
+      description: Runs the checks of POST /v1/declared. A server also validates the rules of a user, but not the value of a setting or the code of a library. The user that the agents log in with is refused with AGENT_USER.
+      requestBody: {$ref: '#/components/requestBodies/Declaration'}
+      responses:
+        '200':
+          description: The declaration passes the checks
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upkept'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
   /v1/pause:
     post:
       operationId: pause
@@ -1399,13 +1422,14 @@ components:
       description: One user, setting or library of functions, with rules, a value or code, or to be removed
       properties:
         user: {type: string, minLength: 1, maxLength: 64}
-        rules: {type: string, maxLength: 8000, description: 'As ACL SETUSER takes them; passwords as # and their SHA-256. What is not said anew stays'}
+        rules: {type: string, maxLength: 8000, description: 'As ACL SETUSER takes them; passwords as # and their SHA-256. An omitted part (state, passwords, rights) stays as it is declared, or as the nodes have it. After reset nothing stays'}
         keepPasswords: {type: boolean, default: false, description: Present passwords stay valid beside new ones}
         setting: {type: string, minLength: 1, maxLength: 64}
         value: {type: string}
         function: {type: string, minLength: 1, maxLength: 64, description: Name of a library}
         code: {type: string, maxLength: 32000, description: 'As FUNCTION LOAD takes it, with that name in its first line'}
         remove: {type: boolean, default: false}
+        force: {type: boolean, default: false, description: Declare a setting even if nodes would evict keys or refuse writes}
       example: {setting: maxclients, value: '20000'}
     Declared:
       type: object
@@ -1660,6 +1684,7 @@ components:
         - ADOPTION_REFUSED
         - CLUSTER_NOT_HEALTHY
         - DECLARATION_REFUSED
+        - AGENT_USER
         - UNKNOWN_COORDINATOR
         - COORDINATOR_NOT_READY
         - MAJORITY_AWAY

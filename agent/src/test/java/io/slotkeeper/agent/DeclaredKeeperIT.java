@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.slotkeeper.agent.declare.DeclaredKeeper;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Context;
@@ -91,6 +93,22 @@ class DeclaredKeeperIT {
         // The first may still use the old connection.
         assertThat(changedByHand()).isEmpty();
         assertThat(changedByHand()).isEmpty();
+    }
+
+    @Test
+    void aCheckOfAUserChangesNothing() {
+        command("ACL", "SETUSER", "app", "on", "nopass", "+get");
+        Object before = command("ACL", "LIST");
+        assertThat(check("app", "off (~a +set)")).isEqualTo(Outcome.DONE);
+        assertThat(check("other", "on +get")).isEqualTo(Outcome.DONE);
+        assertThat(check("app", "on +gte").text()).contains("+gte");
+        assertThat(check("app", "on (~a +set").text()).contains("parenthesis");
+        assertThat(check("default", "on +get").figures()).containsKey(Order.CheckUser.AGENT_USER);
+        assertThat(command("ACL", "LIST")).isEqualTo(before);
+    }
+
+    private Outcome check(String user, String rules) {
+        return call(() -> keeper.queries().check(new Order.CheckUser(user, rules)));
     }
 
     private static Declared library(String version) {

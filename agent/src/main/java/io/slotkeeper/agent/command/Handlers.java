@@ -141,8 +141,10 @@ final class Handlers {
         });
         on(OrderType.DECLARE, Order.Declare.class, (order, permit) -> declared.apply(order.declared(), order.trial())
                 .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
-        on(OrderType.DISCLOSE, Order.Disclose.class, (order, permit) -> declared.disclose()
-                .map(own -> Outcome.doneWith(own.toText())));
+        on(OrderType.DISCLOSE, Order.Disclose.class, (order, permit) -> declared.queries()
+                .disclose());
+        on(OrderType.CHECK_USER, Order.CheckUser.class, (order, permit) -> declared.queries()
+                .check(order));
         on(OrderType.FORGET, Order.Forget.class, forget);
         on(OrderType.RETIRE, Order.Retire.class, new RetireHandler(node, fence));
         on(OrderType.DISCLAIM, Order.Disclaim.class, new DisclaimHandler(node));

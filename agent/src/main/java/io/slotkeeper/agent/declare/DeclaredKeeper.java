@@ -6,7 +6,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeView;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -181,18 +180,9 @@ public final class DeclaredKeeper {
         return condition.withDeclared(declared.revision(), refused, changed);
     }
 
-    /** What the node has that could be declared for all nodes, beside the users that agents log in with. */
-    public Future<Belongings> disclose() {
-        SortedMap<String, String> settings = new TreeMap<>();
-        Belongings.USUAL_SETTINGS.forEach((name, usual) -> settings.put(Declared.SETTING + name, usual));
-        return say(new Declared(1, settings)).map(said -> {
-            SortedMap<String, String> own = new TreeMap<>();
-            said.names().forEach(name -> own.put(name, said.rules(name)));
-            // A server that does not know a setting has no value for it; the usual one needs no words.
-            own.entrySet().removeIf(each -> each.getValue().equals(settings.get(each.getKey())));
-            own.keySet().removeAll(List.of(Declared.USER + ownUser(), Declared.USER + "default"));
-            return new Belongings(own);
-        });
+    /** The read-only commands of the same node. */
+    public DeclarationQueries queries() {
+        return new DeclarationQueries(node, ownUser());
     }
 
     /** What the node has now for the names that are declared. */
@@ -214,9 +204,7 @@ public final class DeclaredKeeper {
                 return;
             }
             if (name.equals(Declared.USER + ownUser())) {
-                complaints.put(
-                        name,
-                        "agents log in with the user '" + ownUser() + "' themselves: declare others for applications");
+                complaints.put(name, DeclarationQueries.ownUserComplaint(ownUser()));
                 return;
             }
             if (sparesFile && name.equals(Declared.APPEND_ONLY)) {
@@ -237,7 +225,7 @@ public final class DeclaredKeeper {
                     complaints.put(
                             names.get(i),
                             Declared.label(names.get(i)) + ": "
-                                    + replies.get(i).error().replaceAll("#[0-9a-f]{64}", "#…"));
+                                    + AclRules.redact(replies.get(i).error()));
                 }
             }
             return complaints;
@@ -253,7 +241,7 @@ public final class DeclaredKeeper {
         return credentials.flatMap(Credentials::user).orElse("default");
     }
 
-    private static Request request(String name, String value) {
+    static Request request(String name, String value) {
         if (name.startsWith(Declared.SETTING)) {
             return NodeRequests.configSet(name.substring(Declared.SETTING.length()), value);
         }

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.command;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code slotkeeper settings set}. */
@@ -20,8 +21,18 @@ public final class SettingsSetCommand extends DeclareCommand {
     @Parameters(index = "1", paramLabel = "VALUE", description = "As in redis.conf.")
     String value;
 
+    @Option(
+            names = "--force",
+            fallbackValue = "true",
+            description = "Sets maxmemory or maxmemory-policy even if nodes would evict keys or refuse writes.")
+    boolean force;
+
     @Override
     Map<String, Object> request() {
-        return Map.of("setting", name.toLowerCase(Locale.ROOT), "value", value);
+        String setting = name.toLowerCase(Locale.ROOT);
+        // Coordinators of 0.2 refuse the unknown field.
+        return force
+                ? Map.of("setting", setting, "value", value, "force", true)
+                : Map.of("setting", setting, "value", value);
     }
 }

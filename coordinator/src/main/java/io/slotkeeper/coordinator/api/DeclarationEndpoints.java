@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** {@code /v1/declared}: ACL users, settings and libraries of functions that all nodes have alike. Tells no passwords, not even as hashes. */
 record DeclarationEndpoints(CoordinatorOperations operations) {
     private static final Set<String> FIELDS =
-            Set.of("user", "rules", "keepPasswords", "setting", "value", "function", "code", "remove");
+            Set.of("user", "rules", "keepPasswords", "setting", "value", "function", "code", "remove", "force");
     /** The field with a name, its kind, and the field with the value. */
     private static final List<Kind> KINDS = List.of(
             new Kind("user", Declared.USER, "rules"),
@@ -30,10 +30,12 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(
                 RestOperation.get("/v1/declared", this::show),
-                RestOperation.post(
-                        "/v1/declared",
-                        ctx -> Responses.json(
-                                ctx, operations.ask(request(JsonBody.bytesOf(ctx))), MaintenanceEndpoints::reply)));
+                RestOperation.post("/v1/declared", ctx -> declare(ctx, false)),
+                RestOperation.post("/v1/declared/check", ctx -> declare(ctx, true)));
+    }
+
+    private void declare(RoutingContext ctx, boolean dryRun) {
+        Responses.json(ctx, operations.ask(request(JsonBody.bytesOf(ctx), dryRun)), MaintenanceEndpoints::reply);
     }
 
     private void show(RoutingContext ctx) {
@@ -42,7 +44,9 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         ArrayNode users = json.putArray("users");
         declared.of(Declared.USER).forEach((name, rules) -> users.addObject()
                 .put("name", name)
-                .put("rules", words(rules, false).collect(Collectors.joining(" ")))
+                .put(
+                        "rules",
+                        words(rules, false).filter(word -> !word.startsWith("!")).collect(Collectors.joining(" ")))
                 .put("passwords", words(rules, true).count()));
         ArrayNode settings = json.putArray("settings");
         declared.of(Declared.SETTING)
@@ -57,7 +61,7 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         return Arrays.stream(rules.split(" ", -1)).filter(word -> word.startsWith(HASH) == passwords);
     }
 
-    private static MaintenanceRequest request(byte[] body) {
+    private static MaintenanceRequest request(byte[] body, boolean dryRun) {
         JsonNode json = JsonBody.read(body, FIELDS);
         List<Kind> named = KINDS.stream()
                 .filter(kind -> JsonBody.text(json, kind.field()).isPresent())
@@ -77,6 +81,8 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         return new MaintenanceRequest.Declare(
                 kind.prefix() + JsonBody.text(json, kind.field()).orElseThrow(),
                 remove ? Optional.empty() : Optional.of(value.textValue()),
-                JsonBody.flag(json, "keepPasswords"));
+                JsonBody.flag(json, "keepPasswords"),
+                JsonBody.flag(json, "force"),
+                dryRun);
     }
 }

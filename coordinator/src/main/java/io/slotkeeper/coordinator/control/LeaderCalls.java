@@ -58,6 +58,9 @@ record LeaderCalls(Lines lines, AppliedPosition progress) {
         if (request instanceof PromotionRequest promotion) {
             return promotion.timeoutMillis();
         }
+        if (request instanceof MaintenanceRequest.Declare) {
+            return LASTS_MILLIS;
+        }
         if (request instanceof MaintenanceRequest) {
             return request instanceof MaintenanceRequest.Drain drain ? drain.timeoutMillis() : 0;
         }

@@ -60,14 +60,21 @@ enum RequestForm {
                     MaintenanceRequest.Reassign.class,
                     MaintenanceRequest.Declare.class,
                     MaintenanceRequest.Undrain.class)) {
+        /** A leader of 0.2 ignores unknown fields and would carry out a dry run. It refuses one under this label. */
+        private static final String CHECK = "checkDeclaration";
+
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
-            return json.put(label(request.getClass()), json.remove(firstField(request.getClass())));
+            boolean check = request instanceof MaintenanceRequest.Declare declare && declare.dryRun();
+            return json.put(check ? CHECK : label(request.getClass()), json.remove(firstField(request.getClass())));
         }
 
         @Override
         Request<?> readRequest(JsonObject json) {
+            if (json.containsKey(CHECK)) {
+                return RecordJson.read(json.put("name", json.getValue(CHECK)), MaintenanceRequest.Declare.class);
+            }
             Class<? extends Record> type = types.stream()
                     .filter(candidate -> json.containsKey(label(candidate)))
                     .findFirst()

@@ -221,6 +221,7 @@ class OpenApiTest {
         check("post", path, post(path, "{\"setting\":\"save\",\"value\":\"\"}"), 200);
         check("post", path, post(path, "{\"setting\":\"save\",\"remove\":true}"), 200);
         check("post", path, post(path, "{\"function\":\"f\",\"code\":\"#!lua name=f\"}"), 200);
+        check("post", path + "/check", post(path + "/check", "{\"setting\":\"a\",\"value\":\"1\",\"force\":true}"), 200);
         for (String wrong : List.of(
                 "{}",
                 "{\"user\":\"a\",\"setting\":\"b\",\"value\":\"\"}",
@@ -235,7 +236,8 @@ class OpenApiTest {
                         new MaintenanceRequest.Declare("user:app", Optional.of("+@all"), true),
                         new MaintenanceRequest.Declare("setting:save", Optional.of(""), false),
                         new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
-                        new MaintenanceRequest.Declare("function:f", Optional.of("#!lua name=f"), false));
+                        new MaintenanceRequest.Declare("function:f", Optional.of("#!lua name=f"), false),
+                        new MaintenanceRequest.Declare("setting:a", Optional.of("1"), false, true, true));
     }
 
     @Test

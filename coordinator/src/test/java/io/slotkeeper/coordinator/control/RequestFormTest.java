@@ -155,6 +155,7 @@ class RequestFormTest {
                 new MaintenanceRequest.Reassign("s1", true),
                 new MaintenanceRequest.Declare("user:app", Optional.of("on"), true),
                 new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
+                new MaintenanceRequest.Declare("setting:maxmemory", Optional.of("1"), false, true, true),
                 new OperationRequest.Steer(7, OperationRequest.Action.ABORT, 0),
                 new OperationRequest.Start(
                         OperationKind.MOVE,
@@ -181,6 +182,13 @@ class RequestFormTest {
         JsonObject written = RequestForm.PROMOTION.write(request);
         assertThat(Stream.of(ElectionKind.values()).map(ElectionKind::name)).doesNotContain(written.getString("kind"));
         assertThat(RequestForm.PROMOTION.readRequest(written)).isEqualTo(request);
+    }
+
+    /** A leader of 0.2 would ignore the flag and declare it. */
+    @Test
+    void aCheckDoesNotLookLikeADeclaration() {
+        Request<?> check = new MaintenanceRequest.Declare("user:app", Optional.of("+get"), false, false, true);
+        assertThat(RequestForm.MAINTENANCE.write(check).fieldNames()).doesNotContain("declare");
     }
 
     @Test

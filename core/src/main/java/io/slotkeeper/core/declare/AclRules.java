@@ -3,6 +3,7 @@ package io.slotkeeper.core.declare;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Normal forms of what {@code ACL LIST} prints. They are for comparison only and are not valid input to {@code ACL SETUSER}. Stateless.
+ * Normal forms of what {@code ACL LIST} prints. Only {@link #portable} is valid input to {@code ACL SETUSER}; the others are for comparison, by
+ * the table below. Stateless.
  *
  * <pre>
  * defaults that only some servers print   dropped
@@ -50,6 +52,57 @@ public final class AclRules {
      */
     public static String ordered(String rules) {
         return rules.isEmpty() ? "" : normalize(rules, AclRules::byOrder);
+    }
+
+    /**
+     * The same user without the defaults that some servers print and others reject, for {@code ACL SETUSER NAME reset RULES}. Never widens or
+     * narrows rights.
+     *
+     * <p>{@code alldbs} and {@code sanitize-payload} are dropped unless they undo an earlier word. {@code resetchannels} stays: every server
+     * accepts it, and it matters with {@code acl-pubsub-default allchannels}. Restrictions such as {@code db=0} stay too, so a server that cannot
+     * enforce them rejects the user.
+     *
+     * @param rules a line of {@code ACL LIST} without {@code user NAME}
+     */
+    public static String portable(String rules) {
+        List<String> kept = new ArrayList<>();
+        boolean limitsDatabases = false;
+        boolean skipsSanitizing = false;
+        String pendingOpen = "";
+        for (String word : rules.strip().split("\\s+", -1)) {
+            String open = word.startsWith("(") ? "(" : "";
+            String bare = word.substring(open.length()).toLowerCase(Locale.ROOT);
+            // Not reset for each selector: keeping a default is always safe.
+            limitsDatabases |= bare.startsWith("db=") || bare.startsWith("resetdbs");
+            skipsSanitizing |= bare.equals("skip-sanitize-payload");
+            if ((bare.equals("alldbs") && !limitsDatabases) || (bare.equals("sanitize-payload") && !skipsSanitizing)) {
+                pendingOpen += open;
+            } else {
+                kept.add(pendingOpen + word);
+                pendingOpen = "";
+            }
+        }
+        return String.join(" ", kept) + (pendingOpen.isEmpty() ? "" : " " + pendingOpen);
+    }
+
+    /** Hides the password hashes in a server's error message, which quotes the word that it rejects. */
+    public static String redact(String error) {
+        return error.replaceAll("[0-9a-fA-F]{32,}", "…");
+    }
+
+    /**
+     * Whether a server reads printed rules back as they were. It does not if a pattern in a selector ends with a parenthesis, which it takes
+     * for the end of the selector.
+     */
+    static boolean isReplayable(String rules) {
+        boolean inSelector = false;
+        for (String word : rules.split(" ", -1)) {
+            inSelector |= word.startsWith("(");
+            if (inSelector && word.endsWith(")") && !isCommandRule(word.replaceFirst("^\\(", ""))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String normalize(String rules, Function<List<String>, String> commands) {

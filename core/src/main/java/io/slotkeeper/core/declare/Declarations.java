@@ -1,26 +1,16 @@
 package io.slotkeeper.core.declare;
 
-import io.slotkeeper.core.analysis.NodeSight;
-import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.options.ForeignChangePolicy;
-import io.slotkeeper.core.protocol.Belongings;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.DeclarationChanged;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
-import io.slotkeeper.core.request.MaintenanceResult;
-import io.slotkeeper.core.request.RefusalCode;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,17 +30,12 @@ import java.util.stream.Collectors;
  * <p>An agent that was told sees to every later process of its node by itself, before that accepts writes.
  */
 public final class Declarations {
-    private static final long TIMEOUT_MILLIS = 3000;
-    /** Agents tell their node's condition once a second. */
-    private static final long AGAIN_MILLIS = 4000;
-
     /** Whoever has an earlier release for longer declares things by hand. */
     private static final long TAKE_OVER_WITHIN_MILLIS = 60_000;
 
-    private static final int MOST = 500;
-
     private final LoopContext context;
-    private final Map<NodeId, Long> toldNanos = new HashMap<>();
+    private final DeclarationAgents agents;
+    private final DeclarationRequests requests;
     /** Changed at one node, or found alike at all nodes of an adopted cluster: to be declared for all, one after the other. */
     private final SortedMap<String, String> adopted = new TreeMap<>();
     /** Nodes of an adopted cluster that have yet to say what they have. */
@@ -61,6 +46,8 @@ public final class Declarations {
 
     public Declarations(LoopContext context) {
         this.context = context;
+        this.agents = new DeclarationAgents(context);
+        this.requests = new DeclarationRequests(context, agents);
     }
 
     private Declared declared() {
@@ -69,7 +56,7 @@ public final class Declarations {
 
     /** Tells nodes that do not have what is declared. */
     public void tick() {
-        if (!untold.isEmpty() && context.now().millisSince(askedNanos) >= AGAIN_MILLIS) {
+        if (!untold.isEmpty() && context.now().millisSince(askedNanos) >= DeclarationAgents.RETRY_MILLIS) {
             if (context.now().nanos() - takeOverUntilNanos < 0) {
                 askAgain();
             } else {
@@ -86,11 +73,8 @@ public final class Declarations {
     }
 
     private void attendTo(Node node) {
-        Optional<NodeCondition> condition = conditionOf(node);
-        Long told = toldNanos.get(node.id());
-        if (condition.isEmpty()
-                || condition.get().declaredRevision().isEmpty()
-                || (told != null && context.now().millisSince(told) < AGAIN_MILLIS)) {
+        Optional<NodeCondition> condition = agents.conditionOf(node);
+        if (condition.isEmpty() || condition.get().declaredRevision().isEmpty() || agents.wasJustHandled(node)) {
             return;
         }
         SortedMap<String, String> changed = condition.get().changedByHand();
@@ -100,25 +84,48 @@ public final class Declarations {
             return;
         }
         if (current && context.options().policies().foreignChange() == ForeignChangePolicy.ADOPT && mayAdopt(changed)) {
-            context.note(
-                    Effect.Note.Level.WARNING,
-                    "",
-                    "CHANGED_BY_HAND",
-                    "Somebody has changed " + labels(changed) + " at " + node.label()
-                            + " alone. From now on that is declared for all nodes.");
-            adopted.putAll(changed);
-            toldNanos.put(node.id(), context.now().nanos());
-            return;
+            agents.markHandled(node);
+            adoptIfSafe(node, changed);
+        } else {
+            revert(node, changed, "");
         }
+    }
+
+    /** A memory setting that was mistyped at one node must not empty all the others. */
+    private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
+        List<Node> queried = changed.keySet().stream().anyMatch(MemoryRules::concerns)
+                ? agents.up().stream().filter(agents::keepsDeclarations).toList()
+                : List.of();
+        long revision = declared().revision();
+        NodeInventory.collect(context, queried, answers -> {
+            if (!context.inCharge() || declared().revision() != revision) {
+                return;
+            }
+            Optional<String> risk = changed.entrySet().stream()
+                    .flatMap(each -> MemoryRules.risk(each.getKey(), each.getValue(), context.state(), answers).stream())
+                    .findFirst();
+            if (risk.isPresent()) {
+                revert(node, changed, " The change is not adopted: " + risk.get() + ".");
+            } else {
+                noteChange(node, changed, "From now on that is declared for all nodes.");
+                adopted.putAll(changed);
+            }
+        });
+    }
+
+    private void revert(Node node, SortedMap<String, String> changed, String reason) {
         if (!changed.isEmpty()) {
-            context.note(
-                    Effect.Note.Level.WARNING,
-                    "",
-                    "CHANGED_BY_HAND",
-                    "Somebody has changed " + labels(changed) + " at " + node.label()
-                            + " alone. It gets what is declared for all nodes again.");
+            noteChange(node, changed, "It gets what is declared for all nodes again." + reason);
         }
-        tell(node, false, outcome -> {});
+        agents.send(node, declared(), false, outcome -> {});
+    }
+
+    private void noteChange(Node node, SortedMap<String, String> changed, String consequence) {
+        context.note(
+                Effect.Note.Level.WARNING,
+                "",
+                "CHANGED_BY_HAND",
+                "Somebody has changed " + labels(changed) + " at " + node.label() + " alone. " + consequence);
     }
 
     /**
@@ -130,25 +137,17 @@ public final class Declarations {
     public void agree(Collection<Node> nodes, Consumer<Optional<Agreement>> then) {
         if (nodes.isEmpty()
                 || !context.isReadable(RecordType.DECLARATION_CHANGED)
-                || !nodes.stream().allMatch(this::keepsDeclarations)) {
+                || !nodes.stream().allMatch(agents::keepsDeclarations)) {
             then.accept(Optional.empty());
             return;
         }
-        List<Belongings> told = new ArrayList<>();
-        int[] left = {nodes.size()};
-        for (Node node : nodes) {
-            context.send(node, "", 0, new Order.Disclose(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
-                if (outcome.done()) {
-                    told.add(Belongings.ofText(outcome.text()));
-                }
-                if (--left[0] == 0) {
-                    then.accept(
-                            told.size() == nodes.size()
-                                    ? Optional.of(Agreement.of(told, this::isDeclarable))
-                                    : Optional.empty());
-                }
-            });
-        }
+        NodeInventory.collect(
+                context,
+                nodes,
+                answers -> then.accept(Optional.of(answers.values())
+                        .filter(all -> all.size() == nodes.size())
+                        .map(all -> Agreement.of(
+                                all.stream().map(NodeInventory::belongings).toList(), this::isDeclarable))));
     }
 
     /** Declares what the nodes of a cluster that was just adopted have alike, as soon as all of them can tell. */
@@ -165,7 +164,7 @@ public final class Declarations {
                 agreement -> agreement.ifPresent(found -> {
                     untold = List.of();
                     found.alike().entrySet().stream()
-                            .limit(Math.max(0, MOST - declared().values().size()))
+                            .limit(Math.max(0, DeclarationRules.MAX_DECLARATIONS - declared().values().size()))
                             .forEach(each -> adopted.put(each.getKey(), each.getValue()));
                 }));
     }
@@ -180,16 +179,16 @@ public final class Declarations {
                         || isDeclarable(each.getKey(), each.getValue()));
     }
 
-    /** Rules with selectors cannot be told apart from their words any more. */
     private boolean isDeclarable(String name, String value) {
-        return !(name.startsWith(Declared.USER) && value.contains("("))
-                && complaint(name, value).isEmpty();
+        return (!name.startsWith(Declared.USER) || AclRules.isReplayable(value))
+                && DeclarationRules.valueComplaint(name, value, declared()).isEmpty();
     }
 
     /** Nodes are told when all of them are declared: else they would be told to take back those that are not. */
     private void adoptNext() {
         String name = adopted.firstKey();
-        Declared next = declared().with(name, Optional.of(adopted.get(name)));
+        String value = name.startsWith(Declared.USER) ? AclRules.portable(adopted.get(name)) : adopted.get(name);
+        Declared next = declared().with(name, Optional.of(value));
         if (declared().value(name).equals(next.value(name))) {
             adopted.remove(name);
         } else {
@@ -198,196 +197,8 @@ public final class Declarations {
         }
     }
 
-    private Optional<NodeCondition> conditionOf(Node node) {
-        NodeSight sight = context.sight(node);
-        return sight.isUp() ? sight.condition() : Optional.empty();
-    }
-
-    /** An agent of the first release could not even read the order. */
-    private boolean keepsDeclarations(Node node) {
-        return conditionOf(node)
-                .filter(condition -> condition.declaredRevision().isPresent())
-                .isPresent();
-    }
-
-    private void tell(Node node, boolean news, Consumer<CommandOutcome> then) {
-        toldNanos.put(node.id(), context.now().nanos());
-        context.send(node, "", 0, new Order.Declare(declared(), news), Long.MAX_VALUE, TIMEOUT_MILLIS, then);
-    }
-
-    /** Somebody declares something, or ends that. */
+    /** Handles a request to declare something, or to end a declaration. */
     public void requested(long id, MaintenanceRequest.Declare request) {
-        if (!context.inCharge()) {
-            context.refuse(id, RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes; adopt the cluster first");
-            return;
-        }
-        if (!context.isReadable(RecordType.DECLARATION_CHANGED)) {
-            context.refuse(
-                    id,
-                    RefusalCode.WRONG_STATE,
-                    "some coordinator is of an earlier release, keeps the way back to one, or has not been heard; update them all and end --keep-way-back first");
-            return;
-        }
-        Optional<String> value = valueOf(request);
-        Optional<String> complaint = complaint(request, value);
-        if (complaint.isPresent()) {
-            context.refuse(id, RefusalCode.DECLARATION_REFUSED, complaint.get());
-            return;
-        }
-        if (declared().value(request.name()).equals(value)) {
-            done(id, sentence(request.name()) + " is declared so already.");
-            return;
-        }
-        List<Node> up = context.state().nodes().values().stream()
-                .filter(node -> context.sight(node).isUp())
-                .toList();
-        Optional<Node> old =
-                up.stream().filter(node -> !keepsDeclarations(node)).findFirst();
-        if (up.isEmpty() || old.isPresent()) {
-            context.refuse(
-                    id,
-                    RefusalCode.WRONG_STATE,
-                    old.map(node -> "agent " + node.agent()
-                                    + " is of an earlier release and could not keep it: update it first. Or it has just started:"
-                                    + " try again in a moment")
-                            .orElse("no node is up"));
-            return;
-        }
-        // Replicas have the functions of their primary.
-        Optional<Node> first = up.stream()
-                .filter(node -> !request.name().startsWith(Declared.FUNCTION) || isPrimary(node))
-                .findFirst();
-        if (first.isEmpty()) {
-            context.refuse(id, RefusalCode.WRONG_STATE, "no primary is up");
-            return;
-        }
-        tryAt(first.get(), id, request.name(), value);
-    }
-
-    private boolean isPrimary(Node node) {
-        return context.state().map().shards().stream()
-                .anyMatch(shard -> shard.primary().id().equals(node.id()));
-    }
-
-    /** A user that is removed stays named: a node that was away may still have it. */
-    private Optional<String> valueOf(MaintenanceRequest.Declare request) {
-        if (request.name().startsWith(Declared.SETTING)) {
-            return request.value();
-        }
-        if (request.name().startsWith(Declared.FUNCTION)) {
-            return Optional.of(request.value().orElse(""));
-        }
-        String present = declared().value(request.name()).orElse("");
-        return Optional.of(request.value()
-                .map(given -> UserRules.merge(present, given, request.keepPasswords()))
-                .orElse(""));
-    }
-
-    private Optional<String> complaint(MaintenanceRequest.Declare request, Optional<String> value) {
-        String name = request.name().substring(request.name().indexOf(':') + 1);
-        boolean user = request.name().startsWith(Declared.USER);
-        boolean function = request.name().startsWith(Declared.FUNCTION);
-        if (!name.matches(function ? "\\w{1,64}" : user ? "[A-Za-z0-9_.@:-]{1,64}" : "[a-z0-9-]{1,64}")) {
-            return Optional.of("'" + name + "' is no name of "
-                    + (function ? "a library: use letters, digits and _" : user ? "a user" : "a setting")
-                    + (function ? "" : ": use letters, digits and -"));
-        }
-        if (declared().values().size() >= MOST
-                && declared().value(request.name()).isEmpty()) {
-            return Optional.of(MOST + " users, settings and libraries are declared already; no more can be");
-        }
-        return request.value().isEmpty() && (user || function)
-                ? Optional.empty()
-                : complaint(request.name(), value.orElse(""));
-    }
-
-    private Optional<String> complaint(String full, String value) {
-        String name = full.substring(full.indexOf(':') + 1);
-        if (full.startsWith(Declared.USER)) {
-            return UserRules.complaint(value);
-        }
-        if (full.startsWith(Declared.FUNCTION)) {
-            return FunctionRules.complaint(name, value, declared());
-        }
-        return SettingRules.why(name).map(why -> "the setting " + name + " cannot be declared: " + why);
-    }
-
-    /** What a server does not take must not be in the log: it would be refused by all, again and again. */
-    private void tryAt(Node node, long id, String name, Optional<String> value) {
-        Declared next = declared().with(name, value);
-        toldNanos.put(node.id(), context.now().nanos());
-        context.send(node, "", 0, new Order.Declare(next, true), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
-            if (!outcome.done()) {
-                context.refuse(
-                        id, RefusalCode.DECLARATION_REFUSED, node.label() + " does not take it: " + outcome.text());
-                return;
-            }
-            context.proposeFor(
-                    id,
-                    new DeclarationChanged(
-                            next.revision(), name, value, context.now().epochMillis()),
-                    applied -> applied.rejection()
-                            .ifPresentOrElse(
-                                    why -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, why.text()),
-                                    () -> spread(id, what(name, value), advice(name))));
-        });
-    }
-
-    private static String what(String name, Optional<String> value) {
-        if (value.isEmpty()) {
-            return sentence(name) + " is declared no more: nodes keep their value until they restart. Told: ";
-        }
-        boolean gone = Declared.isRemoved(name, value.get());
-        return sentence(name) + (gone ? " is removed from " : " is the same on ");
-    }
-
-    private static String advice(String name) {
-        return name.equals(Declared.APPEND_ONLY)
-                ? " Write the same into the redis.conf of every node: that alone says which file a server reads when it starts."
-                : "";
-    }
-
-    private void spread(long id, String what, String advice) {
-        List<Node> nodes = new ArrayList<>();
-        List<String> without = new ArrayList<>();
-        for (Node node : context.state().nodes().values()) {
-            if (keepsDeclarations(node)) {
-                nodes.add(node);
-            } else {
-                without.add(node.agent());
-            }
-        }
-        if (nodes.isEmpty()) {
-            done(id, what + reached(0, without) + advice);
-        }
-        int[] done = {0, 0};
-        for (Node node : nodes) {
-            tell(node, true, outcome -> {
-                if (outcome.done()) {
-                    done[0]++;
-                } else {
-                    without.add(node.agent());
-                }
-                if (++done[1] == nodes.size()) {
-                    done(id, what + reached(done[0], without) + advice);
-                }
-            });
-        }
-    }
-
-    private static String reached(int nodes, List<String> without) {
-        String away = without.isEmpty()
-                ? ""
-                : " Not yet: " + String.join(", ", without) + "; they get it as soon as they answer.";
-        return nodes + " nodes." + away;
-    }
-
-    private static String sentence(String name) {
-        String label = Declared.label(name);
-        return Character.toUpperCase(label.charAt(0)) + label.substring(1);
-    }
-
-    private void done(long id, String text) {
-        context.emit(new Effect.Answer(id, new MaintenanceResult.Done("", Optional.empty(), 0, text)));
+        requests.requested(id, request);
     }
 }

@@ -1,68 +1,132 @@
 package io.slotkeeper.core.declare;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words of {@code ACL SETUSER} that people declare a user with. Passwords are hashes. Stateless. */
+/**
+ * The words of {@code ACL SETUSER} that a user is declared with. They have three parts: the state ({@code on} or {@code off}), the passwords (as
+ * hashes) and the rights. Stateless.
+ */
 final class UserRules {
-    private static final String HASH = "#";
-    private static final List<String> STATES = List.of("on", "off");
+    private static final String ADD_HASH = "#";
+    private static final String REMOVE_HASH = "!";
+    private static final String NOPASS = "nopass";
+    private static final String RESETPASS = "resetpass";
+    private static final String RESET = "reset";
+    private static final Set<String> STATES = Set.of("on", "off");
+    private static final Set<String> KEYWORDS = Set.of("on", "off", NOPASS, RESETPASS, RESET);
     private static final int LONGEST = 8000;
 
     private UserRules() {}
 
-    private static Stream<String> words(String rules) {
-        return Arrays.stream(rules.strip().split("\\s+")).filter(word -> !word.isEmpty());
+    /** Servers ignore the case of keywords. */
+    private static List<String> words(String rules) {
+        return Arrays.stream(rules.strip().split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .map(word -> KEYWORDS.contains(word.toLowerCase(Locale.ROOT)) ? word.toLowerCase(Locale.ROOT) : word)
+                .toList();
     }
 
     /**
-     * What a user is to be from now on: what is not said anew stays.
+     * The new rules of a user: each part that is given replaces the present one, and the others stay. After {@code reset} nothing stays, and the
+     * user is off unless {@code on} follows.
      *
      * @param present rules until now; empty for a new user
      * @param keepPasswords whether the present ones stay beside new ones
      */
     static String merge(String present, String given, boolean keepPasswords) {
-        boolean newRights = words(given).anyMatch(word -> !isPassword(word) && !STATES.contains(word));
-        boolean newPasswords = words(given).anyMatch(UserRules::isPassword);
-        boolean newState = words(given).anyMatch(STATES::contains);
-        Stream<String> kept = words(present).filter(word -> {
+        List<String> added = words(given);
+        boolean newRights = added.stream().anyMatch(UserRules::isRight);
+        boolean newPasswords = added.stream().anyMatch(UserRules::setsPasswords);
+        boolean newState = added.stream().anyMatch(STATES::contains);
+        Stream<String> kept = simplify(words(present)).stream().filter(word -> {
             if (STATES.contains(word)) {
                 return !newState;
             }
-            return isPassword(word) ? !newPasswords || keepPasswords : !newRights;
+            return isRight(word) ? !newRights : !newPasswords || keepPasswords;
         });
-        // Rights count in their order, and selectors consist of several words: only passwords are there once.
-        Set<String> passwords = new HashSet<>();
-        String merged = Stream.concat(kept, words(given))
-                .filter(word -> !isPassword(word) || passwords.add(word))
-                .collect(Collectors.joining(" "));
-        return words(merged).anyMatch(STATES::contains) ? merged : "on " + merged;
+        List<String> merged = simplify(Stream.concat(kept, added.stream()).toList());
+        String state = merged.stream().anyMatch(STATES::contains) ? "" : "on ";
+        return AclRules.portable(state + String.join(" ", merged));
     }
 
-    private static boolean isPassword(String word) {
-        return word.startsWith(HASH) || word.equals("nopass");
+    /** Applies the words that cancel earlier ones, as a server does. Rights keep their order. */
+    private static List<String> simplify(List<String> words) {
+        List<String> result = new ArrayList<>();
+        for (String word : words) {
+            if (word.equals(RESET)) {
+                result.clear();
+                result.add("off");
+            } else if (STATES.contains(word)) {
+                result.removeIf(STATES::contains);
+                result.add(word);
+            } else if (word.equals(RESETPASS)) {
+                result.removeIf(UserRules::setsPasswords);
+            } else if (word.equals(NOPASS)) {
+                result.removeIf(UserRules::setsPasswords);
+                result.add(word);
+            } else if (word.startsWith(ADD_HASH)) {
+                result.remove(NOPASS);
+                if (!result.contains(word)) {
+                    result.add(word);
+                }
+            } else if (!word.startsWith(REMOVE_HASH) || !result.remove(ADD_HASH + word.substring(1))) {
+                result.add(word);
+            }
+        }
+        return result;
     }
 
-    /** What is wrong with the rules of a user; absent when servers are to say. */
+    private static boolean setsPasswords(String word) {
+        return word.startsWith(ADD_HASH) || word.equals(NOPASS) || word.equals(RESETPASS);
+    }
+
+    private static boolean isRight(String word) {
+        return !setsPasswords(word) && !word.startsWith(REMOVE_HASH) && !STATES.contains(word);
+    }
+
+    /** Whether the rules discard everything that the user had. */
+    static boolean resets(String given) {
+        return words(given).contains(RESET);
+    }
+
+    static boolean hasPasswordsAndRights(String given) {
+        List<String> words = words(given);
+        return words.stream().anyMatch(UserRules::setsPasswords)
+                && words.stream().anyMatch(UserRules::isRight);
+    }
+
+    /** A server clears {@code nopass} when a password is added, so the two cannot be valid together. */
+    static boolean endsNopass(String present, String merged) {
+        return simplify(words(present)).contains(NOPASS) && !words(merged).contains(NOPASS);
+    }
+
+    /** What is wrong with the rules of a user; absent when servers are to say. Never quotes the rules. */
     static Optional<String> complaint(String rules) {
         if (rules.length() > LONGEST || rules.chars().anyMatch(Character::isISOControl)) {
             return Optional.of(
-                    "the rules have " + rules.length() + " signs; write at most " + LONGEST + ", in one line");
+                    "the rules have " + rules.length() + " characters; write at most " + LONGEST + ", in one line");
         }
-        if (words(rules).anyMatch(word -> word.startsWith(">") || word.startsWith("<"))) {
+        // The first word of a selector starts with its parenthesis.
+        List<String> words =
+                words(rules).stream().map(word -> word.replaceFirst("^\\(+", "")).toList();
+        if (words.stream().anyMatch(word -> word.startsWith(">") || word.startsWith("<"))) {
             return Optional.of(
                     "a password stands in the rules in clear; give its SHA-256 as #… , or leave that to `slotkeeper"
                             + " users set --password-file`");
         }
-        if (words(rules).anyMatch(word -> word.startsWith(HASH) && !word.matches("#[0-9a-f]{64}"))) {
+        if (words.stream().anyMatch(word -> word.startsWith(ADD_HASH) && !word.matches("#[0-9a-f]{64}"))) {
             return Optional.of("a password is no SHA-256 in 64 hexadecimal digits");
         }
-        if (words(rules).noneMatch(word -> word.startsWith("+") || word.startsWith("-") || word.startsWith("all"))) {
+        if (words.stream().anyMatch(word -> word.startsWith(REMOVE_HASH))) {
+            return Optional.of("the rules remove a password that the user does not have");
+        }
+        if (words.stream().noneMatch(word -> word.matches("(?i)([-+]|all|nocommands).*"))) {
             return Optional.of("a user without commands can do nothing; give it rules such as '~app:* +@all -@admin'");
         }
         return Optional.empty();

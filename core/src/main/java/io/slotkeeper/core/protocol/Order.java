@@ -33,6 +33,7 @@ public sealed interface Order
                 Order.Drill,
                 Order.Declare,
                 Order.Disclose,
+                Order.CheckUser,
                 Order.StopScript,
                 SlotOrder {
     default OrderType type() {
@@ -283,7 +284,29 @@ public sealed interface Order
      * Tell which users and settings the node has that could be declared for all nodes; changes nothing. The text of the reply is a
      * {@link Belongings}. Only for agents that tell which declarations they have.
      */
-    record Disclose() implements Order {}
+    record Disclose() implements Order {
+        /** In the figures of the reply: the bytes that count against {@code maxmemory}. Agents of 0.2 do not report it. */
+        public static final String USED_MEMORY = "usedMemory";
+
+        /** In the figures of the reply: 1 if the node answered {@code ACL LIST}, 0 if it refused. Agents of 0.2 do not report it. */
+        public static final String USERS_LISTED = "usersListed";
+    }
+
+    /**
+     * Checks whether the server would accept an ACL user; changes nothing. Only for agents that report {@link Disclose#USERS_LISTED}.
+     *
+     * @param rules as in {@link Declared}
+     */
+    record CheckUser(String user, String rules) implements Order {
+        /** In the figures of a failed reply: the agent logs in with this user. */
+        public static final String AGENT_USER = "agentUser";
+
+        /** Without the rules, which contain password hashes. */
+        @Override
+        public String toString() {
+            return "CheckUser[user=" + user + "]";
+        }
+    }
 
     /**
      * {@code SCRIPT KILL} and {@code FUNCTION KILL}, on a replica only: its scripts cannot have written anything. Done if a script was stopped. The

@@ -47,7 +47,8 @@ public enum OrderType {
     DISCLOSE(Order.Disclose.class),
     DISCLAIM(Order.Disclaim.class),
     DISOWN_SLOTS(SlotOrder.DisownSlots.class),
-    STOP_SCRIPT(Order.StopScript.class);
+    STOP_SCRIPT(Order.StopScript.class),
+    CHECK_USER(Order.CheckUser.class);
 
     private static final Map<Class<?>, OrderType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.order, Function.identity()));

@@ -88,11 +88,19 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
      * @param name with its kind, as in {@link io.slotkeeper.core.protocol.Declared}; not checked yet
      * @param value a setting's value, or the rules of a user as {@code ACL SETUSER} takes them, passwords as hashes only; absent to end it
      * @param keepPasswords whether a user's present passwords stay valid beside new ones
+     * @param force declare a setting even if nodes would evict keys or refuse writes
+     * @param dryRun only run the checks
      */
-    record Declare(String name, Optional<String> value, boolean keepPasswords) implements MaintenanceRequest {
+    record Declare(String name, Optional<String> value, boolean keepPasswords, boolean force, boolean dryRun)
+            implements MaintenanceRequest {
         public Declare {
             Objects.requireNonNull(name);
             Objects.requireNonNull(value);
+        }
+
+        /** A change that is not forced. */
+        public Declare(String name, Optional<String> value, boolean keepPasswords) {
+            this(name, value, keepPasswords, false, false);
         }
 
         /** Without the value: it may hold the hash of a password. */

@@ -51,6 +51,32 @@ class AclRulesTest {
                         + " -restore-asking -restore -info"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "on sanitize-payload #a ~alldbs resetchannels alldbs +@all -keys; on #a ~alldbs resetchannels +@all -keys",
+                "off -@all (alldbs -@all +get) (~b alldbs -@all); off -@all (-@all +get) (~b -@all)",
+                "on db=0,1 -@all; on db=0,1 -@all",
+                "on resetdbs -@all; on resetdbs -@all",
+                "on db=0 alldbs +get; on db=0 alldbs +get",
+                "skip-sanitize-payload sanitize-payload +get; skip-sanitize-payload sanitize-payload +get"
+            })
+    void portableRulesLoseOnlyDefaults(String printed, String portable) {
+        assertThat(AclRules.portable(printed)).isEqualTo(portable);
+    }
+
+    @Test
+    void selectorsAreReplayableUnlessAPatternSeemsToCloseThem() {
+        assertThat(AclRules.isReplayable("on ~x) -@all (~a -@all +get) (-@all)")).isTrue();
+        assertThat(AclRules.isReplayable("on -@all (~a) -@all +get)")).isFalse();
+    }
+
+    @Test
+    void errorsLoseTheirHashes() {
+        assertThat(AclRules.redact("modifier '!" + "aB".repeat(32) + "': no")).isEqualTo("modifier '!…': no");
+    }
+
     @Test
     void aMissingUserHasNoRules() {
         assertThat(AclRules.ordered("")).isEmpty();

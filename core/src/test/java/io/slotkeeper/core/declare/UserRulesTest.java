@@ -20,6 +20,12 @@ class UserRulesTest {
         "on ~* +@all #1, #1, true, on ~* +@all #1",
         "'', -flushall +@all -flushall, false, on -flushall +@all -flushall",
         "'', (+get ~a) (+set ~a), false, on (+get ~a) (+set ~a)",
+        "on ~* +@all #1, resetpass, false, on ~* +@all",
+        "on ~* +@all #1 #2, !1, false, on ~* +@all #2",
+        "on ~* +@all #1, NOPASS #1, true, on ~* +@all #1",
+        "on ~* +@all #1, reset +get, false, off +get",
+        "on ~* +@all #1, reset on #1 +get, false, on #1 +get",
+        "'', off sanitize-payload #1 #2 alldbs -@all, false, off #1 #2 -@all",
     })
     void whatIsNotSaidAnewStays(String present, String given, boolean keepPasswords, String merged) {
         assertThat(UserRules.merge(present, given, keepPasswords)).isEqualTo(merged);
@@ -30,10 +36,13 @@ class UserRulesTest {
         "on ~* +@all >clear, in clear",
         "on ~* +@all #12, no SHA-256",
         "on ~*, without commands",
+        "on (>clear +get), in clear",
+        "on +get !12, does not have",
     })
     void whatCannotBeMeantIsRefused(String rules, String complaint) {
         assertThat(UserRules.complaint(rules))
                 .hasValueSatisfying(text -> assertThat(text).contains(complaint));
         assertThat(UserRules.complaint("on ~* +@all " + HASH)).isEmpty();
+        assertThat(UserRules.complaint("on (+get ~a) " + HASH)).isEmpty();
     }
 }

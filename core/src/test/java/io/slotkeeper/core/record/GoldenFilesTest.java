@@ -197,6 +197,7 @@ class GoldenFilesTest {
                 new Order.Disclose(),
                 new Order.Disclaim(List.of(id(1), id(2))),
                 new SlotOrder.DisownSlots(SlotSet.parse("100-399")),
+                new Order.CheckUser("app", "on nopass ~* +get"),
                 new Order.StopScript());
     }
 

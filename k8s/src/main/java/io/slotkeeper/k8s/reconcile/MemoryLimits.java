@@ -35,6 +35,15 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
                 && bytes(after) > SHARE_OF_DATA * lowestToBeRaised();
     }
 
+    /** Whether new pods would get less memory than the present ones have, while a change of this directive is still pending. */
+    boolean endangerNewPods(String directive) {
+        return directive.equals(MAXMEMORY)
+                && pods.stream()
+                        .flatMap(pod -> pod.getSpec().getContainers().stream())
+                        .filter(container -> container.getName().equals("redis"))
+                        .anyMatch(container -> limit(container.getResources()) > limit(spec.resources()));
+    }
+
     /** A pod that is up to date does not count: what a LimitRange or a webhook has given it, the next one would get as well. */
     private double lowestToBeRaised() {
         List<PodTemplateSpec> templates =

@@ -204,7 +204,7 @@ final class Reconciliation {
                 .orElse(Scale.NONE);
         report.scaling(scale);
         List<ShardPods> shards = LivePods.of(wanted, sets, redisPods(), formed);
-        if (scale.allowsRoll()
+        if ((scale.allowsRoll() && !settings.blocksRoll())
                 || !RollPlanner.stuck(shards, report.before().update()).isEmpty()) {
             Roll roll = new RollPlanner(spec.update(), windowOpen(), view, formed, report.now())
                     .plan(shards, report.before().update());

@@ -46,6 +46,7 @@ final class Settings {
     private final List<String> changes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private boolean waitsForMemory;
+    private boolean blocksRoll;
 
     private enum Outcome {
         DECLARED,
@@ -96,6 +97,7 @@ final class Settings {
                 waitsForMemory = true;
             } else if (!Objects.equals(argument, written.get(name)) || undeclared.contains(name)) {
                 change(name, argument);
+                blocksRoll |= !Objects.equals(argument, written.get(name)) && limits.endangerNewPods(name);
             }
         }
         return new Directives(written, counted, undeclared);
@@ -168,6 +170,11 @@ final class Settings {
     /** Whether {@link MemoryLimits} hold a setting back. */
     boolean waitsForMemory() {
         return waitsForMemory;
+    }
+
+    /** Whether pods must not be replaced: they would get a lower memory limit while {@code maxmemory} is still the old one. */
+    boolean blocksRoll() {
+        return blocksRoll;
     }
 
     /** What stands in the way of some, for people. */

@@ -78,6 +78,28 @@ class SettingsTest extends LooksAtACluster {
         assertThat(pods()).doesNotContainAnyElementsOf(before);
     }
 
+    @Test
+    void podsKeepTheirMemoryLimitWhileALowerMaxmemoryIsRefused() {
+        coordinators = new FakeCoordinators("demo", 1, 2);
+        String spec = "{shards: 1, redis: {config: {maxmemory: %s}, resources: {limits: {memory: %s}}}}";
+        user(spec.formatted("4gb", "5Gi"));
+        settle();
+        List<String> before = pods();
+
+        coordinators.refuse(Optional.of("a maxmemory of 1024.0 MiB would make it evict keys"));
+        user(spec.formatted("1gb", "1280Mi"));
+        for (int i = 0; i < 4; i++) {
+            look();
+            pods.run();
+        }
+        assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
+        assertThat(pods()).isEqualTo(before);
+
+        coordinators.refuse(Optional.empty());
+        until(() -> pods().stream().noneMatch(before::contains));
+        assertThat(coordinators.settings()).containsEntry("maxmemory", "1gb");
+    }
+
     /** Servers differ in what they have by themselves, so only a new start gives them that. */
     @Test
     void aDeclaredSettingWithoutACommonDefaultEndsByReplacingPodsEachTime() {

@@ -87,6 +87,7 @@ final class FakeExecutor {
         return switch (order.type()) {
             case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveFigures(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotOrder.CountKeys.KEYS, 0L, SlotOrder.CountKeys.ATOMIC, 1L);
+            case DISCLOSE -> node().disclosedFigures;
             case LOOK -> Map.of(Presence.FIGURE, find((Order.Look) order).number());
             case SETTLE_SLOTS -> {
                 SlotOrder.SettleSlots settle = (SlotOrder.SettleSlots) order;

@@ -99,6 +99,9 @@ public final class FakeNode {
     /** What it has for itself: users and settings. */
     public Belongings belongings = new Belongings(new TreeMap<>());
 
+    /** The figures that its agent discloses with them; none, as from an agent of 0.2, unless a test sets some. */
+    public Map<String, Long> disclosedFigures = Map.of();
+
     public long offset;
     public long keys;
     /** Everything it holds; null when that is nothing. */

@@ -46,7 +46,7 @@ public final class FakeOrders {
                     node.syncHeld = false;
                     redis.replicate();
                 });
-            case DECLARE, DISCLOSE -> Result.DONE;
+            case DECLARE, DISCLOSE, CHECK_USER -> Result.DONE;
 
             case SET_SLOTS -> setSlots((SlotOrder.SetSlots) order, node, redis);
             case MOVE_KEYS, SCAN_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;

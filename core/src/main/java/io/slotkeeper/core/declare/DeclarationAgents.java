@@ -1,0 +1,63 @@
+package io.slotkeeper.core.declare;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.Order;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Sends declarations to agents, and tracks which agents can receive them and when each last did. */
+final class DeclarationAgents {
+    static final long TIMEOUT_MILLIS = 3000;
+
+    /** Agents report their node's condition once a second, so a change has shown up after this time. */
+    static final long RETRY_MILLIS = 4000;
+
+    private final LoopContext context;
+    private final Map<NodeId, Long> handledNanos = new HashMap<>();
+
+    DeclarationAgents(LoopContext context) {
+        this.context = context;
+    }
+
+    List<Node> up() {
+        return context.state().nodes().values().stream()
+                .filter(node -> context.sight(node).isUp())
+                .toList();
+    }
+
+    Optional<NodeCondition> conditionOf(Node node) {
+        NodeSight sight = context.sight(node);
+        return sight.isUp() ? sight.condition() : Optional.empty();
+    }
+
+    /** An agent of the first release could not even decode the command. */
+    boolean keepsDeclarations(Node node) {
+        return conditionOf(node)
+                .filter(condition -> condition.declaredRevision().isPresent())
+                .isPresent();
+    }
+
+    void send(Node node, Declared declared, boolean trial, Consumer<CommandOutcome> then) {
+        markHandled(node);
+        context.send(node, "", 0, new Order.Declare(declared, trial), Long.MAX_VALUE, TIMEOUT_MILLIS, then);
+    }
+
+    void markHandled(Node node) {
+        handledNanos.put(node.id(), context.now().nanos());
+    }
+
+    /** Whether the node's condition may still date from before it was last handled. */
+    boolean wasJustHandled(Node node) {
+        Long nanos = handledNanos.get(node.id());
+        return nanos != null && context.now().millisSince(nanos) < RETRY_MILLIS;
+    }
+}

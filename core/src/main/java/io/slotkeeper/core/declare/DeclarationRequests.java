@@ -1,0 +1,299 @@
+package io.slotkeeper.core.declare;
+
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.record.DeclarationChanged;
+import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Handles requests to change a declaration.
+ *
+ * <pre>
+ * 1 query the nodes, if the decision depends on them   {@link UndeclaredUser}, {@link MemoryRules}
+ * 2 check the resulting value                          {@link DeclarationRules}; a dry run ends here, after a syntax check of a user
+ * 3 apply it to one node                               a value that the server rejects never enters the log
+ * 4 commit it, and send it to all nodes
+ * </pre>
+ */
+final class DeclarationRequests {
+    private final LoopContext context;
+    private final DeclarationAgents agents;
+
+    DeclarationRequests(LoopContext context, DeclarationAgents agents) {
+        this.context = context;
+        this.agents = agents;
+    }
+
+    private Declared declared() {
+        return context.state().maintenance().declared();
+    }
+
+    void requested(long id, MaintenanceRequest.Declare request) {
+        Optional<Result.Refused> refusal = clusterRefusal().or(() -> DeclarationRules.nameComplaint(
+                        request.name(), declared())
+                .map(DeclarationRequests::refused));
+        if (refusal.isPresent()) {
+            refuse(id, refusal.get());
+            return;
+        }
+        List<Node> up = agents.up();
+        boolean needsNodes = isUndeclaredUser(request)
+                || (request.dryRun() && setsUser(request))
+                || (needsMemoryCheck(request) && !declared().value(request.name()).equals(request.value()));
+        if (!needsNodes) {
+            decide(id, request, up, Map.of());
+            return;
+        }
+        agentRefusal(up)
+                .ifPresentOrElse(
+                        why -> refuse(id, why),
+                        () -> NodeInventory.collect(context, up, answers -> clusterRefusal()
+                                .ifPresentOrElse(why -> refuse(id, why), () -> decide(id, request, up, answers))));
+    }
+
+    private Optional<Result.Refused> clusterRefusal() {
+        if (!context.inCharge()) {
+            return Optional.of(
+                    new Result.Refused(RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes; adopt the cluster first"));
+        }
+        return context.isReadable(RecordType.DECLARATION_CHANGED)
+                ? Optional.empty()
+                : Optional.of(
+                        new Result.Refused(
+                                RefusalCode.WRONG_STATE,
+                                "some coordinator is of an earlier release, keeps the way back to one, or has not been heard; update them all and end --keep-way-back first"));
+    }
+
+    private Optional<Result.Refused> agentRefusal(List<Node> up) {
+        if (up.isEmpty()) {
+            return Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, "no node is up"));
+        }
+        return up.stream()
+                .filter(node -> !agents.keepsDeclarations(node))
+                .findFirst()
+                .map(node -> new Result.Refused(
+                        RefusalCode.WRONG_STATE,
+                        "agent " + node.agent()
+                                + " is of an earlier release and could not keep it: update it first. Or it has just started:"
+                                + " try again in a moment"));
+    }
+
+    private static boolean setsUser(MaintenanceRequest.Declare request) {
+        return request.name().startsWith(Declared.USER) && request.value().isPresent();
+    }
+
+    private boolean isUndeclaredUser(MaintenanceRequest.Declare request) {
+        return setsUser(request)
+                && declared().value(request.name()).isEmpty()
+                && !UserRules.resets(request.value().orElseThrow());
+    }
+
+    private static boolean needsMemoryCheck(MaintenanceRequest.Declare request) {
+        return MemoryRules.concerns(request.name()) && request.value().isPresent() && !request.force();
+    }
+
+    private void decide(long id, MaintenanceRequest.Declare request, List<Node> up, Map<NodeId, NodeInventory> answers) {
+        String name = request.name();
+        String present = declared().value(name).orElse("");
+        if (isUndeclaredUser(request)) {
+            UndeclaredUser user = new UndeclaredUser(request, up, answers);
+            Optional<Result.Refused> refusal = user.refusal();
+            if (refusal.isPresent()) {
+                refuse(id, refusal.get());
+                return;
+            }
+            present = user.present();
+        }
+        Optional<String> value = valueOf(request, present);
+        Optional<String> complaint = complaint(request, present, value);
+        if (complaint.isPresent()) {
+            refuse(id, refused(complaint.get()));
+        } else if (declared().value(name).equals(value)) {
+            done(id, sentence(name) + " is declared so already.");
+        } else {
+            agentRefusal(up)
+                    .or(() -> memoryRefusal(request, answers))
+                    .ifPresentOrElse(why -> refuse(id, why), () -> proceed(id, request, value, up, answers));
+        }
+    }
+
+    /** A user that is removed stays named: a node that was away may still have it. */
+    private static Optional<String> valueOf(MaintenanceRequest.Declare request, String present) {
+        if (request.name().startsWith(Declared.SETTING)) {
+            return request.value();
+        }
+        return Optional.of(request.value()
+                .map(given -> setsUser(request) ? UserRules.merge(present, given, request.keepPasswords()) : given)
+                .orElse(""));
+    }
+
+    private Optional<String> complaint(MaintenanceRequest.Declare request, String present, Optional<String> value) {
+        if (request.value().isEmpty() && !request.name().startsWith(Declared.SETTING)) {
+            return Optional.empty();
+        }
+        if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(present, value.orElseThrow())) {
+            return Optional.of(Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid"
+                    + " beside a new one: give the applications the password first, then set it without an overlap");
+        }
+        return DeclarationRules.valueComplaint(request.name(), value.orElse(""), declared());
+    }
+
+    private Optional<Result.Refused> memoryRefusal(
+            MaintenanceRequest.Declare request, Map<NodeId, NodeInventory> answers) {
+        if (!needsMemoryCheck(request)) {
+            return Optional.empty();
+        }
+        return MemoryRules.risk(request.name(), request.value().orElseThrow(), context.state(), answers)
+                .map(risk -> refused(risk + ". To set it anyway, use `slotkeeper settings set` with --force"));
+    }
+
+    private void proceed(
+            long id,
+            MaintenanceRequest.Declare request,
+            Optional<String> value,
+            List<Node> up,
+            Map<NodeId, NodeInventory> answers) {
+        String name = request.name();
+        // Replicas have the functions of their primary.
+        Optional<Node> first = up.stream()
+                .filter(node -> !name.startsWith(Declared.FUNCTION) || isPrimary(node))
+                .findFirst();
+        if (first.isEmpty()) {
+            context.refuse(id, RefusalCode.WRONG_STATE, "no primary is up");
+        } else if (!request.dryRun()) {
+            tryAt(first.get(), id, name, value);
+        } else if (setsUser(request)) {
+            up.stream()
+                    .filter(node -> answers.containsKey(node.id())
+                            && answers.get(node.id()).checksUsers())
+                    .findFirst()
+                    .ifPresentOrElse(
+                            node -> checkUserAt(node, id, name, value.orElseThrow()),
+                            () -> context.refuse(
+                                    id,
+                                    RefusalCode.WRONG_STATE,
+                                    "no agent can check a user: they do not answer, or are of an earlier release"));
+        } else {
+            done(id, sentence(name) + " passes the checks. Nothing was changed.");
+        }
+    }
+
+    private boolean isPrimary(Node node) {
+        return context.state().map().shards().stream()
+                .anyMatch(shard -> shard.primary().id().equals(node.id()));
+    }
+
+    private void checkUserAt(Node node, long id, String name, String rules) {
+        Order check = new Order.CheckUser(name.substring(Declared.USER.length()), rules);
+        context.send(node, "", 0, check, Long.MAX_VALUE, DeclarationAgents.TIMEOUT_MILLIS, outcome -> {
+            if (outcome.done()) {
+                done(id, sentence(name) + " passes the checks. Nothing was changed.");
+            } else if (outcome.figures().containsKey(Order.CheckUser.AGENT_USER)) {
+                context.refuse(id, RefusalCode.AGENT_USER, outcome.text());
+            } else {
+                refuse(id, rejectedBy(node, outcome.text()));
+            }
+        });
+    }
+
+    /** What a server does not take must not be in the log: it would be refused by all, again and again. */
+    private void tryAt(Node node, long id, String name, Optional<String> value) {
+        Declared next = declared().with(name, value);
+        agents.send(node, next, true, outcome -> {
+            if (!outcome.done()) {
+                refuse(id, rejectedBy(node, outcome.text()));
+                return;
+            }
+            context.proposeFor(
+                    id,
+                    new DeclarationChanged(
+                            next.revision(), name, value, context.now().epochMillis()),
+                    applied -> applied.rejection()
+                            .ifPresentOrElse(
+                                    why -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, why.text()),
+                                    () -> spread(id, what(name, value), advice(name))));
+        });
+    }
+
+    private static Result.Refused rejectedBy(Node node, String error) {
+        return refused(node.label() + " does not take it: " + AclRules.redact(error));
+    }
+
+    private static Result.Refused refused(String text) {
+        return new Result.Refused(RefusalCode.DECLARATION_REFUSED, text);
+    }
+
+    private void refuse(long id, Result.Refused refusal) {
+        context.refuse(id, refusal.code(), refusal.text());
+    }
+
+    private static String what(String name, Optional<String> value) {
+        if (value.isEmpty()) {
+            return sentence(name) + " is declared no more: nodes keep their value until they restart. Told: ";
+        }
+        boolean gone = Declared.isRemoved(name, value.get());
+        return sentence(name) + (gone ? " is removed from " : " is the same on ");
+    }
+
+    private static String advice(String name) {
+        return name.equals(Declared.APPEND_ONLY)
+                ? " Write the same into the redis.conf of every node: that alone says which file a server reads when it starts."
+                : "";
+    }
+
+    private void spread(long id, String what, String advice) {
+        List<Node> nodes = new ArrayList<>();
+        List<String> without = new ArrayList<>();
+        for (Node node : context.state().nodes().values()) {
+            if (agents.keepsDeclarations(node)) {
+                nodes.add(node);
+            } else {
+                without.add(node.agent());
+            }
+        }
+        if (nodes.isEmpty()) {
+            done(id, what + reached(0, without) + advice);
+        }
+        int[] done = {0, 0};
+        for (Node node : nodes) {
+            agents.send(node, declared(), true, outcome -> {
+                if (outcome.done()) {
+                    done[0]++;
+                } else {
+                    without.add(node.agent());
+                }
+                if (++done[1] == nodes.size()) {
+                    done(id, what + reached(done[0], without) + advice);
+                }
+            });
+        }
+    }
+
+    private static String reached(int nodes, List<String> without) {
+        String away = without.isEmpty()
+                ? ""
+                : " Not yet: " + String.join(", ", without) + "; they get it as soon as they answer.";
+        return nodes + " nodes." + away;
+    }
+
+    private static String sentence(String name) {
+        String label = Declared.label(name);
+        return Character.toUpperCase(label.charAt(0)) + label.substring(1);
+    }
+
+    private void done(long id, String text) {
+        context.emit(new Effect.Answer(id, new MaintenanceResult.Done("", Optional.empty(), 0, text)));
+    }
+}

@@ -1,0 +1,158 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.context.ControlEvent;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.options.ForeignChangePolicy;
+import io.slotkeeper.core.options.Policies;
+import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.Result;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Declarations that depend on what the nodes have: memory settings, and users that are not declared yet. */
+class DeclarationChecksScenarioTest {
+    private static final String OLD = "#" + "ab".repeat(32);
+    private static final String NEW = "#" + "cd".repeat(32);
+    private static final String LIMIT = "setting:maxmemory";
+    private static final String USER = "user:app";
+
+    private final StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
+            .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
+
+    @BeforeEach
+    void agentsReport() {
+        for (FakeAgent agent : cluster.agents()) {
+            uses(agent, 10);
+            report(agent, 0, Map.of());
+        }
+    }
+
+    @Test
+    void theFullestNodeDecidesAndNoNodeTriesARefusedLimit() {
+        uses(cluster.primaryOf("s2"), 200);
+        assertRefused(set(LIMIT, "100mb"), cluster.primaryOf("s2").name(), "200.0 MiB", "--force");
+        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+
+        assertDone(set(LIMIT, "300mb"));
+        assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("100mb"), false, true, false)));
+        assertThat(declared().value(LIMIT)).contains("100mb");
+    }
+
+    @Test
+    void aPrimaryThatIsDownBlocksOnlyALowerLimit() {
+        assertDone(set(LIMIT, "300mb"));
+        cluster.crash(cluster.replicasOf("s2").get(0));
+        cluster.run(1000);
+        assertDone(set(LIMIT, "200mb"));
+
+        cluster.crash(cluster.primaryOf("s2"));
+        cluster.run(1000);
+        assertRefused(set(LIMIT, "100mb"), "is unknown");
+        assertDone(set(LIMIT, "1gb"));
+    }
+
+    @Test
+    void aMistypedLimitAtOneNodeIsNotAdopted() {
+        assertDone(set(LIMIT, "300mb"));
+        cluster.agents().forEach(agent -> report(agent, 1, Map.of()));
+        cluster.run(5000);
+        report(cluster.primaryOf("s1"), 1, Map.of(LIMIT, "4000"));
+        cluster.run(5000);
+        assertThat(declared().value(LIMIT)).contains("300mb");
+
+        report(cluster.primaryOf("s1"), 1, Map.of(LIMIT, "200000000"));
+        cluster.run(5000);
+        assertThat(declared().value(LIMIT)).contains("200000000");
+    }
+
+    @Test
+    void anUndeclaredUserKeepsWhatTheRequestOmits() {
+        cluster.agents().forEach(agent -> has(agent, "off " + OLD + " alldbs -@all (~a alldbs -@all +get)"));
+        assertDone(ask(new MaintenanceRequest.Declare(USER, Optional.of(NEW), true)));
+        assertThat(declared().value(USER)).contains("off " + OLD + " -@all (~a -@all +get) " + NEW);
+    }
+
+    @Test
+    void nodesMustAgreeAboutWhatTheRequestOmits() {
+        cluster.agents().forEach(agent -> has(agent, "on " + OLD + " ~a +@all"));
+        has(cluster.primaryOf("s2"), "on " + NEW + " ~a +@all");
+        assertRefused(set(USER, "~b +get"), "the nodes disagree");
+        cluster.primaryOf("s2").node().belongings = new Belongings(new TreeMap<>());
+        assertRefused(set(USER, "~b +get"), "does not");
+        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+
+        assertDone(set(USER, "~b +get " + NEW));
+    }
+
+    @Test
+    void aUserIsNotTakenForNewWhenANodeCannotListUsers() {
+        cluster.primaryOf("s2").node().disclosedFigures = Map.of(Order.Disclose.USERS_LISTED, 0L);
+        assertRefused(set(USER, "~b +get"), "refuses ACL LIST");
+    }
+
+    @Test
+    void aDryRunChangesNothingAndSparesAgentsThatCannotDecodeIt() {
+        MaintenanceRequest check = new MaintenanceRequest.Declare(USER, Optional.of("reset +get"), false, false, true);
+        assertDone(ask(check));
+        assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("1gb"), false, false, true)));
+        cluster.agents().forEach(agent -> agent.node().disclosedFigures = Map.of());
+        assertRefused(ask(check), "earlier release");
+
+        assertThat(cluster.sent(Order.CheckUser.class)).hasSize(1);
+        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+        assertThat(declared()).isEqualTo(Declared.NONE);
+    }
+
+    private static void uses(FakeAgent agent, long mebibytes) {
+        agent.node().disclosedFigures =
+                Map.of(Order.Disclose.USED_MEMORY, mebibytes << 20, Order.Disclose.USERS_LISTED, 1L);
+    }
+
+    private static void has(FakeAgent agent, String rules) {
+        agent.node().belongings = new Belongings(new TreeMap<>(Map.of(USER, rules)));
+    }
+
+    private void report(FakeAgent agent, long revision, Map<String, String> changed) {
+        NodeCondition condition = NodeCondition.of(
+                agent.name(), agent.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty());
+        cluster.leader().step(new ControlEvent.ConditionReceived(condition.withDeclared(revision, "", changed)));
+    }
+
+    private MaintenanceResult set(String name, String value) {
+        return ask(new MaintenanceRequest.Declare(name, Optional.of(value), false));
+    }
+
+    private MaintenanceResult ask(MaintenanceRequest request) {
+        long id = cluster.request(request);
+        assertThat(cluster.runUntil(() -> cluster.maintenanceAnswer(id).isPresent(), 10_000))
+                .isTrue();
+        return cluster.maintenanceAnswer(id).orElseThrow();
+    }
+
+    private Declared declared() {
+        return cluster.log().state().maintenance().declared();
+    }
+
+    private static void assertDone(MaintenanceResult result) {
+        assertThat(result).isInstanceOf(MaintenanceResult.Done.class);
+    }
+
+    private static void assertRefused(MaintenanceResult result, String... parts) {
+        assertThat(result).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+                .contains(parts)
+                .doesNotContain("#"));
+    }
+}
