@@ -39,6 +39,7 @@ import io.slotkeeper.cli.command.SettingsSetCommand;
 import io.slotkeeper.cli.command.SlotsCommand;
 import io.slotkeeper.cli.command.StatusCommand;
 import io.slotkeeper.cli.command.SwitchoverCommand;
+import io.slotkeeper.cli.command.UsersImportCommand;
 import io.slotkeeper.cli.command.UsersListCommand;
 import io.slotkeeper.cli.command.UsersRemoveCommand;
 import io.slotkeeper.cli.command.UsersSetCommand;
@@ -92,6 +93,7 @@ final class AllCommands {
                 new Entry(HistoryCommand.class, HistoryCommand::new),
                 new Entry(UsersListCommand.class, UsersListCommand::new),
                 new Entry(UsersSetCommand.class, UsersSetCommand::new),
+                new Entry(UsersImportCommand.class, UsersImportCommand::new),
                 new Entry(UsersRemoveCommand.class, UsersRemoveCommand::new),
                 new Entry(SettingsListCommand.class, SettingsListCommand::new),
                 new Entry(SettingsSetCommand.class, SettingsSetCommand::new),

@@ -7,12 +7,8 @@ import io.slotkeeper.cli.config.DurationConverter;
 import io.slotkeeper.cli.config.SecretFile;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "users set",
         description =
-                "Declares an ACL user for all nodes, also those that join or come back later. What is not said anew stays"
-                        + " as it is declared.")
+                "Declares an ACL user for all nodes, also those that join or come back later. Omitted rules or passwords"
+                        + " stay as they are declared, or as the nodes have them.")
 public final class UsersSetCommand extends DeclareCommand {
     @Parameters(paramLabel = "NAME", description = "The user. Agents' own users cannot be declared.")
     String name;
@@ -65,7 +61,7 @@ public final class UsersSetCommand extends DeclareCommand {
         }
         Optional<String> password = SecretFile.read("password", "--password-file", passwordFile, null);
         String words = (rules == null ? "" : rules.strip())
-                + password.map(text -> " #" + sha256(text)).orElse("");
+                + password.map(text -> " #" + AclFile.hash(text)).orElse("");
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("user", name);
         request.put("rules", words.strip());
@@ -93,15 +89,6 @@ public final class UsersSetCommand extends DeclareCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted: both passwords are valid.", e);
-        }
-    }
-
-    private static String sha256(String password) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

@@ -76,6 +76,25 @@ class DeclarationsIT {
         assertThat(answers(cluster, primary)).isFalse();
     }
 
+    private void anAclFileIsImportedWholeOrNotAtAll(SystemCluster cluster, String agent) throws IOException {
+        String users = "\uFEFFuser default off\r\nuser app on >three ~* alldbs +@all\r\n";
+        Path file = Files.writeString(temporary.resolve("users.acl"), users + "user typo on +gte\r\n");
+        CommandRun refused = run(cluster, "users", "import", file.toString());
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("line 3", "+gte");
+
+        Files.writeString(file, users);
+        assertThat(run(cluster, "users", "import", file.toString(), "--dry-run").out())
+                .contains("Would declare 1 user: app");
+        assertThat(logsIn(cluster, agent, "three")).isFalse();
+
+        CommandRun imported = run(cluster, "users", "import", file.toString());
+        assertThat(imported.code()).as(imported.err()).isZero();
+        assertThat(imported.err()).contains("Skipping user 'default'");
+        assertThat(logsIn(cluster, agent, "three")).isTrue();
+        assertThat(logsIn(cluster, agent, "two")).isFalse();
+    }
+
     @Test
     void everyNodeHasThemAlsoAfterARestartAndAChangeByHand(SystemCluster cluster) throws IOException {
         Path first = Files.writeString(temporary.resolve("first"), "one\n");
@@ -131,8 +150,11 @@ class DeclarationsIT {
             everyShardHasTheFunctions(cluster, heir);
         }
 
+        anAclFileIsImportedWholeOrNotAtAll(cluster, heir);
+        assertThat(run(cluster, "settings", "set", "maxmemory", "4000").err()).contains("4000 bytes", "--force");
+
         assertThat(run(cluster, "users", "remove", "app").code()).isZero();
-        assertThat(logsIn(cluster, heir, "two")).isFalse();
+        assertThat(logsIn(cluster, heir, "three")).isFalse();
         run(cluster, "settings", "set", "maxclients", "10000");
         assertThat(run(cluster, "settings", "reset", "maxclients").code()).isZero();
         assertThat(run(cluster, "settings", "list").out()).contains("No setting is declared");
