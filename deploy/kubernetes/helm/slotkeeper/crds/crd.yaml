@@ -118,6 +118,63 @@ spec:
                     maximum: 10000.0
                     minimum: 1.0
                     type: "integer"
+                  s3:
+                    description: "S3-compatible storage for the backups. Without it:\
+                      \ volumeClaim is required."
+                    properties:
+                      bucket:
+                        description: "Name of an existing bucket."
+                        maxLength: 63
+                        minLength: 3
+                        pattern: "^[a-z0-9][a-z0-9._-]*[a-z0-9]$"
+                        type: "string"
+                      caSecretName:
+                        description: "Secret whose key ca.crt holds the CA of the\
+                          \ endpoint in PEM format. Without it: the public CAs."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      endpoint:
+                        description: "URL of the server, such as https://minio.storage.svc:9000.\
+                          \ Without it: Amazon S3."
+                        maxLength: 512
+                        pattern: "^https?://[^/@?#$ ]+(/[^@?#$ ]*)?$"
+                        type: "string"
+                      prefix:
+                        description: "Key prefix, such as redis/prod. Backups are\
+                          \ stored under PREFIX/NAMESPACE/CLUSTER. Without it: under\
+                          \ NAMESPACE/CLUSTER."
+                        maxLength: 512
+                        pattern: "^[A-Za-z0-9_=-][A-Za-z0-9_.=-]*(/[A-Za-z0-9_=-][A-Za-z0-9_.=-]*)*$"
+                        type: "string"
+                      region:
+                        description: "Region of the bucket. Without it: the default\
+                          \ of slotkeeper backup."
+                        maxLength: 64
+                        pattern: "^[A-Za-z0-9_-]+$"
+                        type: "string"
+                      secretName:
+                        description: "Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY\
+                          \ and, optionally, AWS_SESSION_TOKEN. Without it: the credentials\
+                          \ of serviceAccountName."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      serviceAccountName:
+                        description: "Service account of the backup pods, for web\
+                          \ identity or container credentials. Without it: the account\
+                          \ of the other pods, which has no permissions."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "bucket"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "S3 storage needs credentials: set secretName, or serviceAccountName\
+                        \ for a workload identity"
+                      reason: "FieldValueRequired"
+                      rule: "has(self.secretName) || has(self.serviceAccountName)"
                   schedule:
                     description: "When, in UTC: minute, hour, day, month and weekday\
                       \ as in a crontab, for example 15 2 * * *."
@@ -140,14 +197,19 @@ spec:
                   volumeClaim:
                     description: "PersistentVolumeClaim of the same namespace that\
                       \ they are written to, into a directory with the name of the\
-                      \ cluster. It is yours: it stays when the cluster goes."
+                      \ cluster. It is yours: it stays when the cluster goes. Without\
+                      \ it: s3 is required."
                     maxLength: 253
                     minLength: 1
                     type: "string"
                 required:
                 - "schedule"
-                - "volumeClaim"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "backups need exactly one target: set either volumeClaim\
+                    \ or s3"
+                  reason: "FieldValueInvalid"
+                  rule: "has(self.volumeClaim) != has(self.s3)"
               coordinators:
                 default:
                   count: 3

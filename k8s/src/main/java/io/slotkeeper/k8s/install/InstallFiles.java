@@ -142,6 +142,6 @@ public final class InstallFiles {
 
     /** The files that are no manifests of the operator. */
     static List<String> samples() {
-        return List.of("minimal.yaml", "production.yaml", "cache.yaml");
+        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml");
     }
 }

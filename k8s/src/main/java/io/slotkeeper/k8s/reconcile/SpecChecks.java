@@ -1,9 +1,11 @@
 package io.slotkeeper.k8s.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.k8s.api.BackupSpec;
 import io.slotkeeper.k8s.api.OwnDirectives;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisSpec;
+import io.slotkeeper.k8s.api.S3Spec;
 import io.slotkeeper.k8s.api.UnsafeValues;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Optional;
@@ -23,16 +25,27 @@ final class SpecChecks {
             return Optional.of("the name " + name + " cannot be part of the names of Services and pods: use at most "
                     + ResourceNames.LONGEST + " lower-case letters, digits and dashes, beginning with a letter");
         }
-        Optional<String> schedule = Optional.ofNullable(cluster.getSpec().backup())
-                .flatMap(backup -> Schedule.problem(backup.schedule()))
-                .map(text -> "backup.schedule: " + text);
-        if (schedule.isPresent()) {
-            return schedule;
+        Optional<String> backup =
+                Optional.ofNullable(cluster.getSpec().backup()).flatMap(SpecChecks::problem);
+        if (backup.isPresent()) {
+            return backup;
         }
         return cluster.getSpec().redis().config().entrySet().stream()
                 .flatMap(entry -> problem(entry.getKey(), entry.getValue()).stream())
                 .findFirst()
                 .map(text -> "redis.config: " + text);
+    }
+
+    /** The schema has the same rules about the target, but an outdated CRD or API server does not enforce them. */
+    private static Optional<String> problem(BackupSpec backup) {
+        S3Spec s3 = backup.s3();
+        if ((backup.volumeClaim() == null) == (s3 == null)) {
+            return Optional.of("backup: " + BackupSpec.NEEDS_ONE_TARGET);
+        }
+        if (s3 != null && s3.secretName() == null && s3.serviceAccountName() == null) {
+            return Optional.of("backup.s3: " + S3Spec.NEEDS_CREDENTIALS);
+        }
+        return Schedule.problem(backup.schedule()).map(text -> "backup.schedule: " + text);
     }
 
     /** The schema refuses most of {@link OwnDirectives} already. */

@@ -5,19 +5,18 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.slotkeeper.k8s.api.BackupSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /** A CronJob that runs {@code slotkeeper backup}, as a crontab does on plain hosts. */
 final class BackupJob {
-    private static final String DIRECTORY = "/backups";
     /** One that could not begin for so long waits for the next time. */
     private static final long LATEST_START_SECONDS = 3600;
     /** Pods that cannot start would keep all later backups from beginning. */
@@ -30,6 +29,7 @@ final class BackupJob {
     private final BackupSpec backup;
     private final ResourceNames names;
     private final TopologyAccess access;
+    private final BackupTarget target;
 
     /** Of a cluster whose spec asks for backups. */
     BackupJob(Request request) {
@@ -38,6 +38,7 @@ final class BackupJob {
         this.backup = spec.backup();
         this.names = request.names();
         this.access = new TopologyAccess(spec);
+        this.target = BackupTarget.of(backup, names);
     }
 
     CronJob render() {
@@ -71,6 +72,7 @@ final class BackupJob {
                 .withLabels(labels)
                 .endMetadata()
                 .withNewSpecLike(Pods.anywhere(request))
+                .withServiceAccountName(target.serviceAccount().orElse(names.account()))
                 .withRestartPolicy("Never")
                 .withContainers(container())
                 .withVolumes(volumes())
@@ -79,6 +81,8 @@ final class BackupJob {
     }
 
     private Container container() {
+        Map<String, String> mounts = new HashMap<>(Map.of("tmp", "/tmp", Pods.API_VOLUME, Pods.API_DIR));
+        mounts.putAll(target.mounts());
         return new ContainerBuilder()
                 .withName("backup")
                 .withImage(Objects.requireNonNullElse(
@@ -87,12 +91,13 @@ final class BackupJob {
                 .withCommand("slotkeeper")
                 .withArgs(arguments())
                 .withEnv(Pods.javaOptions())
-                .withResources(Pods.resources("100m", "256Mi", "512Mi"))
+                .addAllToEnv(target.environment())
+                .withWorkingDir(target.workingDirectory().orElse(null))
+                .withResources(target.resources())
                 .withSecurityContext(Pods.containerSecurity())
                 // So the operator learns why one has failed.
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withVolumeMounts(
-                        access.mounts(Map.of("backups", DIRECTORY, "tmp", "/tmp", Pods.API_VOLUME, Pods.API_DIR)))
+                .withVolumeMounts(access.mounts(mounts))
                 .build();
     }
 
@@ -100,7 +105,7 @@ final class BackupJob {
     private List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of(
                 "backup",
-                "--to=" + DIRECTORY + "/" + names.cluster(),
+                "--to=" + target.location(),
                 "--keep=" + backup.keep(),
                 "--throttle=" + backup.throttle(),
                 "--coordinator=" + CoordinatorPods.urls(request),
@@ -115,15 +120,9 @@ final class BackupJob {
     }
 
     private List<Volume> volumes() {
-        List<Volume> volumes = new ArrayList<>(List.of(
-                new VolumeBuilder()
-                        .withName("backups")
-                        .withNewPersistentVolumeClaim()
-                        .withClaimName(backup.volumeClaim())
-                        .endPersistentVolumeClaim()
-                        .build(),
-                Pods.emptyDir("tmp"),
-                Pods.apiTokens(names)));
+        List<Volume> volumes = new ArrayList<>(target.volumes());
+        volumes.add(Pods.emptyDir("tmp"));
+        volumes.add(Pods.apiTokens(names));
         volumes.addAll(access.volumes());
         return volumes;
     }

@@ -197,6 +197,19 @@ class InstallFilesTest {
                 refused("{tls: {}}", "$.spec.tls"),
                 refused("{backup: {volumeClaim: b}}", "$.spec.backup"),
                 refused("{backup: {schedule: '15 2 * * *'}}", "$.spec.backup"),
+                refused(
+                        "{backup: {schedule: '@daily', volumeClaim: b, s3: {bucket: abc, secretName: s}}}",
+                        "$.spec.backup"),
+                refused("{backup: {schedule: '@daily', s3: {bucket: abc}}}", "$.spec.backup.s3"),
+                refused(
+                        "{backup: {schedule: '@daily', s3: {bucket: 's3://abc', secretName: s}}}",
+                        "$.spec.backup.s3.bucket"),
+                refused(
+                        "{backup: {schedule: '@daily', s3: {bucket: abc, prefix: a/../b, secretName: s}}}",
+                        "$.spec.backup.s3.prefix"),
+                refused(
+                        "{backup: {schedule: '@daily', s3: {bucket: abc, endpoint: 'https://k:s@h', secretName: s}}}",
+                        "$.spec.backup.s3.endpoint"),
                 refused("{backup: {schedule: every night, volumeClaim: b}}", "$.spec.backup.schedule"),
                 refused("{backup: {schedule: '15 2 * * *', volumeClaim: b, keep: 0}}", "$.spec.backup.keep"),
                 refused("{redis: {config: {cluster-enabled: 'no'}}}", "$.spec.redis.config.cluster-enabled"),

@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.api.RedisCluster;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,19 @@ class SpecChecksTest {
             })
     void theRestIsTheUsers(String line) {
         assertThat(problem(line)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "keep: 3                                           | exactly one target",
+                "volumeClaim: b, s3: {bucket: abc, secretName: s}  | exactly one target",
+                "s3: {bucket: abc}                                 | needs credentials"
+            })
+    void aBackupNeedsOneUsableTarget(String fields, String reason) {
+        assertThat(SpecChecks.problem(Clusters.of("demo", "backup: {schedule: '@daily', " + fields + "}")))
+                .hasValueSatisfying(text -> assertThat(text).contains(reason));
     }
 
     private static Optional<String> problem(String line) {

@@ -59,6 +59,43 @@ class RenderingTest {
     }
 
     @Test
+    void backupsToS3ReferToTheSecretAndNeedNoClaim() {
+        PodSpec pod = backupPod("{bucket: abc, prefix: redis/prod, endpoint: 'https://s3:9000', region: eu,"
+                + " secretName: keys, caSecretName: ca}");
+        Container container = pod.getContainers().get(0);
+        assertThat(container.getArgs()).startsWith("backup", "--to=s3://abc/redis/prod/ns/demo", "--keep=7");
+        assertThat(container.getEnv())
+                .extracting(variable -> variable.getName() + "="
+                        + (variable.getValueFrom() == null
+                                ? variable.getValue()
+                                : variable.getValueFrom().getSecretKeyRef().getName()))
+                .contains(
+                        "AWS_ENDPOINT_URL=https://s3:9000",
+                        "AWS_REGION=eu",
+                        "AWS_CA_BUNDLE=/etc/slotkeeper/s3-ca/ca.crt",
+                        "AWS_ACCESS_KEY_ID=keys",
+                        "AWS_SECRET_ACCESS_KEY=keys");
+        assertThat(pod.getVolumes()).extracting("name").containsExactlyInAnyOrder("s3-ca", "tmp", "api");
+        assertThat(container.getVolumeMounts()).extracting("name").containsExactlyInAnyOrder("s3-ca", "tmp", "api");
+        assertThat(pod.getServiceAccountName()).isEqualTo("demo-pods");
+    }
+
+    @Test
+    void backupsToS3CanUseTheIdentityOfAServiceAccount() {
+        PodSpec pod = backupPod("{bucket: abc, serviceAccountName: writer}");
+        assertThat(pod.getServiceAccountName()).isEqualTo("writer");
+        assertThat(pod.getContainers().get(0).getArgs()).contains("--to=s3://abc/ns/demo");
+        assertThat(pod.getContainers().get(0).getEnv())
+                .noneMatch(variable -> variable.getName().startsWith("AWS_"));
+    }
+
+    private static PodSpec backupPod(String s3) {
+        CronJob job = ofType(Clusters.of("demo", "backup: {schedule: '@daily', s3: " + s3 + "}"), CronJob.class)
+                .get(0);
+        return job.getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
+    }
+
+    @Test
     void backupsAreMadeByTheCommandOfPlainHosts() {
         CronJob job = ofType(Clusters.of("demo", """
                         backup: {schedule: '15 2 * * *', volumeClaim: backups, throttle: 50M}

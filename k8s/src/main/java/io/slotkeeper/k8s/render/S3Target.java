@@ -1,0 +1,90 @@
+package io.slotkeeper.k8s.render;
+
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.slotkeeper.k8s.api.S3Spec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Backups go to a bucket. The command is configured by the standard AWS variables. */
+record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
+    private static final String CA_VOLUME = "s3-ca";
+    private static final String CA_DIRECTORY = "/etc/slotkeeper/s3-ca";
+    private static final String CA_FILE = "ca.crt";
+
+    /** Includes the namespace: clusters of the same name may share a bucket, and would prune each other's backups. */
+    @Override
+    public String location() {
+        String prefix = s3.prefix() == null ? "" : s3.prefix() + "/";
+        return "s3://" + s3.bucket() + "/" + prefix + names.namespace() + "/" + names.cluster();
+    }
+
+    @Override
+    public List<EnvVar> environment() {
+        List<EnvVar> environment = new ArrayList<>();
+        if (s3.endpoint() != null) {
+            environment.add(Pods.env("AWS_ENDPOINT_URL", s3.endpoint()));
+        }
+        if (s3.region() != null) {
+            environment.add(Pods.env("AWS_REGION", s3.region()));
+        }
+        if (s3.caSecretName() != null) {
+            environment.add(Pods.env("AWS_CA_BUNDLE", CA_DIRECTORY + "/" + CA_FILE));
+        }
+        if (s3.secretName() != null) {
+            environment.add(fromSecret("AWS_ACCESS_KEY_ID", false));
+            environment.add(fromSecret("AWS_SECRET_ACCESS_KEY", false));
+            environment.add(fromSecret("AWS_SESSION_TOKEN", true));
+        }
+        return environment;
+    }
+
+    private EnvVar fromSecret(String key, boolean optional) {
+        return new EnvVarBuilder()
+                .withName(key)
+                .withNewValueFrom()
+                .withNewSecretKeyRef(key, s3.secretName(), optional)
+                .endValueFrom()
+                .build();
+    }
+
+    @Override
+    public List<Volume> volumes() {
+        if (s3.caSecretName() == null) {
+            return List.of();
+        }
+        Volume volume = Pods.secret(CA_VOLUME, s3.caSecretName());
+        // A Secret of cert-manager also holds the server's private key, which the pod must not see.
+        volume.getSecret()
+                .setItems(List.of(
+                        new KeyToPathBuilder().withKey(CA_FILE).withPath(CA_FILE).build()));
+        return List.of(volume);
+    }
+
+    @Override
+    public Map<String, String> mounts() {
+        return s3.caSecretName() == null ? Map.of() : Map.of(CA_VOLUME, CA_DIRECTORY);
+    }
+
+    /** The parts of an upload are buffered in memory, about 128 MiB in total. */
+    @Override
+    public ResourceRequirements resources() {
+        return Pods.resources("100m", "512Mi", "1Gi");
+    }
+
+    @Override
+    public Optional<String> serviceAccount() {
+        return Optional.ofNullable(s3.serviceAccountName());
+    }
+
+    /** Releases without S3 support take the URL for a relative path. On the read-only root they fail instead of reporting success. */
+    @Override
+    public Optional<String> workingDirectory() {
+        return Optional.of("/");
+    }
+}
