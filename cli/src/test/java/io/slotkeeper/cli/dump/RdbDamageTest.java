@@ -10,6 +10,7 @@ import static io.slotkeeper.proptest.Generators.ints;
 import static io.slotkeeper.proptest.Generators.oneOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.management.ThreadMXBean;
 import io.slotkeeper.proptest.Input;
@@ -69,9 +70,10 @@ class RdbDamageTest {
             input.assume(!Arrays.equals(damaged, file));
             long before = THREADS.getCurrentThreadAllocatedBytes();
 
-            assertThatThrownBy(() -> keys(damaged, payloads)).isInstanceOf(DumpFormatException.class);
+            assertThrows(DumpFormatException.class, () -> keys(damaged, payloads));
 
-            assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(8L * MIB);
+            long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+            assertThat(allocated).isLessThan(8L * MIB);
         });
     }
 
