@@ -85,6 +85,7 @@
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <spring-data-redis.version>4.2.0</spring-data-redis.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
     <!-- What that release of the Java Operator SDK is built on. -->
@@ -121,6 +122,13 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
         <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

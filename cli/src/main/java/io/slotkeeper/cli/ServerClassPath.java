@@ -23,7 +23,10 @@ public enum ServerClassPath {
 
     private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
             + "|java-diff-utils|zjsonpatch|snakeyaml-engine|jackson-datatype|jopt-simple|gson|json|commons-pool2|redis-authx"
-            + "|lettuce|reactor|jedis|vertx-redis-client|embedded-redis|slotkeeper-(k8s|simulation|client)";
+            + "|lettuce|reactor|jedis|vertx-redis-client|embedded-redis|slotkeeper-(k8s|simulation|client)"
+            // The AWS SDK.
+            + "|s3|sts|aws|sdk-core|annotations|arns|auth|checksums|crt-core|endpoints-spi|eventstream|http-auth|http-client-spi"
+            + "|identity-spi|metrics-spi|profiles|protocol-core|regions|retries|third-party-jackson-core|url-connection-client|utils";
 
     private final Pattern ofOtherParts;
 
