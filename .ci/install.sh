@@ -43,6 +43,17 @@ install_packages() {
   trap - EXIT
 }
 
+# Installs an S3 server and names it in TEST_S3_SERVER. Its test skips if micromamba is missing.
+install_s3_server() {
+  command -v micromamba >/dev/null || return 0
+  local program=$cache/seaweedfs/bin/weed
+  if [ -x "$program" ] || micromamba create -y -q -p "$cache/seaweedfs" -c conda-forge seaweedfs; then
+    export TEST_S3_SERVER=$program
+  else
+    echo "seaweedfs is not installed; its test skips" >&2
+  fi
+}
+
 # Installs newer servers than Debian's and lists them in TEST_REDIS_SERVERS. Their tests skip if micromamba is missing.
 install_further_servers() {
   command -v micromamba >/dev/null || return 0

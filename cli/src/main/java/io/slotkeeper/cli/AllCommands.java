@@ -1,5 +1,6 @@
 package io.slotkeeper.cli;
 
+import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
@@ -102,8 +103,9 @@ final class AllCommands {
                 new Entry(FunctionsSetCommand.class, FunctionsSetCommand::new),
                 new Entry(FunctionsRemoveCommand.class, FunctionsRemoveCommand::new),
                 new Entry(DrillCommand.class, DrillCommand::new),
-                new Entry(DataBackupCommand.class, DataBackupCommand::new),
-                new Entry(DataRestoreCommand.class, DataRestoreCommand::new),
+                new Entry(DataBackupCommand.class, () -> new DataBackupCommand(environment)),
+new Entry(BackupVerifyCommand.class, () -> new BackupVerifyCommand(environment)),
+                new Entry(DataRestoreCommand.class, () -> new DataRestoreCommand(environment)),
                 new Entry(ImportCommand.class, ImportCommand::new),
                 new Entry(CertsCommand.class, CertsCommand::new),
                 new Entry(ConfigCheckCommand.class, () -> new ConfigCheckCommand(environment)),

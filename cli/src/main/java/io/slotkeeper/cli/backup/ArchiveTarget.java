@@ -1,90 +1,97 @@
 package io.slotkeeper.cli.backup;
 
-import java.io.IOException;
-import java.io.OutputStream;
+import java.util.zip.ZipOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.CRC32;
+import java.util.concurrent.locks.ReentrantLock;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.CRC32;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-
+import java.io.OutputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 /**
- * One stream with all dumps, a ZIP archive. They come at the same time, so each is cut into parts. An archive that was cut off has no
- * directory at its end and is none.
+ * A ZIP archive on a stream. The RDBs arrive at the same time, so each is stored as a series of entries. A truncated archive lacks the
+ * ZIP directory and cannot be mistaken for a backup.
  */
 public final class ArchiveTarget implements BackupTarget {
-    private static final int PART = 1 << 22;
+    private static final int TOTAL_BUFFER_BYTES = 32 << 20;
+    private static final int MIN_PART_BYTES = 64 << 10;
+    private static final int MAX_PART_BYTES = 4 << 20;
 
     private final ZipOutputStream out;
-    private int begun;
+    /** Fair, because a node drops the connection if its RDB is not read for {@code repl-timeout}. */
+    private final ReentrantLock writing = new ReentrantLock(true);
 
-    /** Writes to a stream, and closes it when all is done. */
+    private final AtomicInteger attempts = new AtomicInteger();
+
+    /** Writes to a stream, and closes it when the backup is complete. */
     public ArchiveTarget(OutputStream stream) {
-        this.out = new ZipOutputStream(stream);
-        // Dumps are compressed already.
+        this.out = new ZipOutputStream(new BufferedOutputStream(stream));
+        // The server has already compressed the values.
         out.setMethod(ZipOutputStream.STORED);
     }
 
-    @Override
-    public synchronized Dump begin(String shard) {
-        return new Parts(shard + "-" + ++begun);
+    /** The shards share a fixed amount of buffer memory. */
+    static int partBytes(int shardCount) {
+        return Math.max(MIN_PART_BYTES, Math.min(MAX_PART_BYTES, TOTAL_BUFFER_BYTES / shardCount));
     }
 
-    private synchronized void write(String name, byte[] bytes, int length) throws IOException {
+    @Override
+    public Rdb begin(String shard, int shardCount, long expectedBytes) {
+        return new Parts(shard + "-" + attempts.incrementAndGet(), partBytes(shardCount));
+    }
+
+    private void writeEntry(String name, byte[] bytes, int length) throws IOException {
         CRC32 checksum = new CRC32();
         checksum.update(bytes, 0, length);
         ZipEntry entry = new ZipEntry(name);
         entry.setSize(length);
         entry.setCompressedSize(length);
         entry.setCrc(checksum.getValue());
-        out.putNextEntry(entry);
-        out.write(bytes, 0, length);
-        out.closeEntry();
+        writing.lock();
+        try {
+            out.putNextEntry(entry);
+            out.write(bytes, 0, length);
+            out.closeEntry();
+        } finally {
+            writing.unlock();
+        }
     }
 
     @Override
     public void finish(Manifest manifest) throws IOException {
         byte[] json = manifest.json().getBytes(StandardCharsets.UTF_8);
-        write(Manifest.NAME, json, json.length);
+        writeEntry(Manifest.NAME, json, json.length);
         out.close();
     }
 
     @Override
     public void close() {
-        // Nothing: to end the archive would make it look whole.
+        // Closing the ZIP stream would make an unfinished archive look complete.
     }
 
-    /** A dump in parts. */
-    private final class Parts extends Dump {
+    private final class Parts extends Rdb {
         private final String name;
         private final List<String> files = new ArrayList<>();
-        private final byte[] part = new byte[PART];
-        private int length;
+        private final byte[] part;
+        private int filled;
 
-        Parts(String name) {
+        Parts(String name, int partBytes) {
             this.name = name;
+            this.part = new byte[partBytes];
         }
 
         @Override
-        List<String> files() {
-            return List.copyOf(files);
-        }
-
-        @Override
-        public void write(int value) throws IOException {
-            write(new byte[] {(byte) value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int count) throws IOException {
-            for (int done = 0; done < count; ) {
-                int now = Math.min(count - done, PART - length);
-                System.arraycopy(bytes, from + done, part, length, now);
-                length += now;
-                done += now;
-                if (length == PART) {
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            for (int done = 0; done < length; ) {
+                int count = Math.min(length - done, part.length - filled);
+                System.arraycopy(bytes, offset + done, part, filled, count);
+                filled += count;
+                done += count;
+                if (filled == part.length) {
                     writePart();
                 }
             }
@@ -92,16 +99,17 @@ public final class ArchiveTarget implements BackupTarget {
 
         private void writePart() throws IOException {
             String file = String.format(Locale.ROOT, "%s.rdb.%06d", name, files.size());
-            ArchiveTarget.this.write(file, part, length);
+            writeEntry(file, part, filled);
             files.add(file);
-            length = 0;
+            filled = 0;
         }
 
         @Override
-        public void close() throws IOException {
-            if (length > 0) {
+        List<String> commit() throws IOException {
+            if (filled > 0) {
                 writePart();
             }
+            return List.copyOf(files);
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.cli.backup;
 
+import java.util.Optional;
+import io.slotkeeper.cli.dump.DumpFormatException;
+import java.io.InputStream;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
@@ -24,7 +27,7 @@ import java.util.function.Consumer;
  * <pre>
  * prepare   each shard's node is found and connected to
  * start     all begin at once; if slots have changed their owner meanwhile, all begin again
- * copy      all dumps are read at the same time; a shard whose node is lost begins again, with another one
+ * copy      all RDBs are read at the same time, and parsed as they arrive; a shard whose node is lost begins again, with another one
  * finish    the manifest is written
  * </pre>
  *
@@ -44,6 +47,11 @@ public final class Backup {
     private final Consumer<String> listener;
     private final AtomicLong arrived = new AtomicLong();
     private final AtomicInteger whole = new AtomicInteger();
+
+    /** A complete backup. */
+    public record Result(Manifest manifest, BackupContents contents) {}
+
+    private record SavedRdb(Manifest.Dump entry, Inspection contents) {}
 
     /** Slots have changed their owner since the dumps began: together they would lack keys. */
     private static final class SlotsMovedException extends IOException {
@@ -68,7 +76,7 @@ public final class Backup {
      *
      * @throws CommandFailure if that cannot be done; the target then holds none
      */
-    public Manifest run(BackupTarget target) {
+    public Result run(BackupTarget target) {
         try (Crew crew = new Crew(MOST_SHARDS, this::tell)) {
             for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
                 try {
@@ -92,10 +100,10 @@ public final class Backup {
     }
 
     private void tell() {
-        listener.accept(arrived.get() / MEBIBYTE + " MiB have come, " + whole + " shards are whole.");
+        listener.accept("Received " + arrived.get() / MEBIBYTE + " MiB; " + whole + " shards are complete.");
     }
 
-    private Manifest attempt(BackupTarget target, Crew crew) throws IOException, InterruptedException {
+    private Result attempt(BackupTarget target, Crew crew) throws IOException, InterruptedException {
         arrived.set(0);
         whole.set(0);
         ShardMap map = ShardMap.of(client);
@@ -111,14 +119,13 @@ public final class Backup {
             requireSameOwners(map);
             listener.accept(
                     "All " + started.size() + " shards have begun, at version " + map.version() + " of the slot map.");
-            List<Manifest.Dump> dumps = crew.all(started.stream()
-                    .<Callable<Manifest.Dump>>map(dump -> () -> copy(dump, map, open, target))
+            List<SavedRdb> saved = crew.all(started.stream().<Callable<SavedRdb>>map(dump -> () -> copy(dump, map, open, target))
                     .toList());
             Declarations declared = Declarations.of(client, map.shards().get(0).primary(), access, listener);
             Manifest manifest =
-                    new Manifest(Manifest.FORMAT, map.version(), text(begun), text(Instant.now()), dumps, declared);
+                    new Manifest(Manifest.FORMAT, map.version(), text(begun), text(Instant.now()), saved.stream().map(SavedRdb::entry).toList(), declared);
             target.finish(manifest);
-            return manifest;
+            return new Result(manifest, new BackupContents(saved.stream().map(SavedRdb::contents).toList()));
         } finally {
             open.forEach(ShardDump::close);
         }
@@ -176,12 +183,12 @@ public final class Backup {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
 
-    private Manifest.Dump copy(ShardDump started, ShardMap map, Queue<ShardDump> open, BackupTarget target)
+    private SavedRdb copy(ShardDump started, ShardMap map, Queue<ShardDump> open, BackupTarget target)
             throws IOException, InterruptedException {
         ShardDump dump = started;
         for (int attempt = 1; ; attempt++) {
             try {
-                return copy(dump, target);
+                return save(dump, map.shards().size(), target);
             } catch (LostNodeException e) {
                 if (attempt == MOST_ATTEMPTS) {
                     throw e;
@@ -196,23 +203,20 @@ public final class Backup {
         }
     }
 
-    private Manifest.Dump copy(ShardDump dump, BackupTarget target) throws IOException, InterruptedException {
-        BackupTarget.Dump file = target.begin(dump.shard().id());
-        MeasuredStream measured = new MeasuredStream(file);
-        try (measured) {
-            dump.copyTo(measured, count -> {
+    private SavedRdb save(ShardDump dump, int shardCount, BackupTarget target) throws IOException {
+        String shard = dump.shard().id();
+        try (dump; BackupTarget.Rdb file = target.begin(shard, shardCount, dump.usedMemory())) {
+            InputStream rdb = dump.open(count -> {
                 arrived.addAndGet(count);
                 throttle.pass(count);
             });
-        } finally {
-            dump.close();
+            Selection owned = new Selection(dump.shard().slots(), Optional.empty());
+            Inspection contents = Inspection.of(rdb, file, owned, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
+            List<String> files = file.commit();
+            whole.incrementAndGet();
+            return new SavedRdb(dump.describe(files, contents.bytes(), contents.sha256()), contents);
+        } catch (DumpFormatException e) {
+            throw new IOException("`restore` could not read the RDB of shard " + shard + " from " + dump + ": " + e.getMessage(), e);
         }
-        whole.incrementAndGet();
-        if (dump.hasOtherDatabases()) {
-            listener.accept(
-                    "Shard " + dump.shard().id()
-                            + " has keys in other databases than 0. They are in its dump, but `slotkeeper restore` does not put them back.");
-        }
-        return dump.describe(file.files(), measured.bytes(), measured.sha256());
     }
 }

@@ -1,72 +1,112 @@
 package io.slotkeeper.cli.backup;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import io.slotkeeper.cli.storage.Folder;
+import java.io.IOException;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Set;
+import java.time.Instant;
+/** A folder with a series of backups, each in a subfolder that is named after its start time. Other contents are left alone. */
+public record BackupShelf(Folder folder) {
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
+    private static final Pattern NAME_FORMAT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ");
 
-/** A directory with backups that were made one after the other, each in a directory named by its time. What else is there is left alone. */
-public record BackupShelf(Path directory) {
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
-    private static final String FORM = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
-
-    /** Where a backup that begins now goes. */
-    public Path place(Instant now) {
-        return directory.resolve(NAME.format(now));
+    private enum State {
+        COMPLETE,
+        RUNNING,
+        /** Its process has died. */
+        ABANDONED,
+        /** Unfinished, and the storage cannot tell whether its process is alive. */
+        UNFINISHED,
+        /** Neither a manifest nor a marker: its deletion was interrupted. */
+        REMAINS
     }
 
-    /** Whole backups, the newest first. */
-    private List<Path> whole() throws IOException {
-        return all().stream()
-                .filter(backup -> Files.exists(backup.resolve(Manifest.NAME)))
-                .toList();
+    /** Returns the folder for a backup that starts at this time. */
+    public Folder place(Instant start) {
+        return folder.child(NAME.format(start));
     }
 
-    private List<Path> all() throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> entry.getFileName().toString().matches(FORM))
-                    .sorted((a, b) -> b.compareTo(a))
-                    .toList();
+    /** Returns the newest complete backup. */
+    Optional<Folder> newest() throws IOException {
+        for (String name : namesNewestFirst()) {
+            if (folder.child(name).list().files().containsKey(Manifest.NAME)) {
+                return Optional.of(folder.child(name));
+            }
         }
+        return Optional.empty();
     }
 
-    Optional<Path> newest() throws IOException {
-        return whole().stream().findFirst();
+    /** Deletes what killed backups have left, so that it cannot fill the disk. Call it before a backup starts. */
+    public void removeAbandoned() throws IOException {
+        for (String name : namesNewestFirst()) {
+            if (state(name) == State.ABANDONED) {
+                delete(name);
+            }
+        }
     }
 
     /**
-     * Deletes all backups but the newest, and unfinished ones that are older than these.
+     * Deletes old backups after a successful one. Backups with a later time than that one stay and do not count, so a clock that
+     * was set back never costs the new backup.
      *
-     * @param keep how many whole ones stay, 1 or more
-     * @return how many whole ones are there now
+     * @param start the start of the successful backup
+     * @param keep how many complete backups stay, including that one
+     * @return the number of complete backups that remain
      */
-    public int keep(int keep) throws IOException {
-        List<Path> whole = whole();
-        if (whole.size() > keep) {
-            Path oldest = whole.get(keep - 1);
-            for (Path backup : all()) {
-                if (backup.compareTo(oldest) < 0) {
-                    delete(backup);
-                }
+    public int prune(Instant start, int keep) throws IOException {
+        int later = 0;
+        int kept = 0;
+        for (String name : namesNewestFirst()) {
+            State state = state(name);
+            if (name.compareTo(NAME.format(start)) > 0) {
+                later += state == State.COMPLETE ? 1 : 0;
+            } else if (state == State.COMPLETE && kept < keep) {
+                kept++;
+            } else if (state != State.RUNNING && (state != State.REMAINS || kept == keep)) {
+                delete(name);
             }
         }
-        return Math.min(whole.size(), keep);
+        return later + kept;
     }
 
-    /** The manifest first: what is left of it in case of trouble is no backup. */
-    private static void delete(Path backup) throws IOException {
-        Files.deleteIfExists(backup.resolve(Manifest.NAME));
-        try (Stream<Path> files = Files.list(backup)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
+    private List<String> namesNewestFirst() throws IOException {
+        return folder.list().folders().stream().filter(NAME_FORMAT.asMatchPredicate()).sorted(Comparator.reverseOrder()).toList();
+    }
+
+    private State state(String name) throws IOException {
+        Folder backup = folder.child(name);
+        Set<String> files = backup.list().files().keySet();
+        if (files.contains(Manifest.NAME)) {
+            return State.COMPLETE;
         }
-        Files.delete(backup);
+        if (!files.contains(FolderTarget.UNFINISHED)) {
+            return State.REMAINS;
+        }
+        State state = switch (backup.claimState(FolderTarget.UNFINISHED)) {
+            case HELD -> State.RUNNING;
+            case ABANDONED -> State.ABANDONED;
+            case UNKNOWN -> State.UNFINISHED;
+        };
+        // The backup may have completed and released its claim since the listing.
+        return backup.list().files().containsKey(Manifest.NAME) ? State.COMPLETE : state;
+    }
+
+    /** Deletes the marker and the manifest first: a backup that still runs then fails, and what remains is never restored. */
+    private void delete(String name) throws IOException {
+        Folder backup = folder.child(name);
+        if (backup.list().files().containsKey(FolderTarget.UNFINISHED)) {
+            backup.delete(FolderTarget.UNFINISHED);
+            backup.abortUploads();
+        }
+        backup.delete(Manifest.NAME);
+        for (String file : backup.list().files().keySet()) {
+            backup.delete(file);
+        }
+        backup.removeIfEmpty();
     }
 }

@@ -1,99 +1,90 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.dump.DumpReader;
-import java.io.Closeable;
-import java.io.IOException;
+import io.slotkeeper.cli.dump.AofException;
+import java.io.OutputStream;
+import java.util.function.Function;
+import java.util.concurrent.Callable;
 import java.io.InputStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.ProviderNotFoundException;
-import java.util.Optional;
-import java.util.zip.ZipException;
+import java.util.List;
+import io.slotkeeper.cli.storage.Folder;
+import java.io.IOException;
+import java.util.ArrayList;
+/** An opened backup, or a set of RDB files. {@link BackupOpener} creates it. Several threads may read it at once. */
+public final class BackupSource {
+    static final String AOF_ADVICE = "`restore` does not replay AOFs. Start a server on a copy of the AOF, then run `slotkeeper import` against that"
+            + " server, or restore the file that `redis-cli --rdb` fetches from it";
 
-/** A finished backup: a directory, the newest of several in one, an archive that was written to a pipe; or the dump of a single server. */
-public final class BackupSource implements Closeable {
-    private final Path directory;
-    private final Optional<FileSystem> archive;
+    private final String location;
     private final Manifest manifest;
+    private final Function<Manifest.Dump, Folder> folders;
 
-    private BackupSource(Path directory, Optional<FileSystem> archive, Manifest manifest) {
-        this.directory = directory;
-        this.archive = archive;
+    BackupSource(String location, Manifest manifest, Function<Manifest.Dump, Folder> folders) {
+        this.location = location;
         this.manifest = manifest;
-    }
-
-    /**
-     * Opens it.
-     *
-     * @throws CommandFailure if it is no whole backup, or of a later release
-     */
-    public static BackupSource open(Path path) {
-        try {
-            if (Files.isDirectory(path)) {
-                boolean shelf = !Files.exists(path.resolve(Manifest.NAME));
-                Path backup = shelf ? new BackupShelf(path).newest().orElse(path) : path;
-                return new BackupSource(backup, Optional.empty(), manifest(backup, path));
-            }
-            if (DumpReader.isDump(path)) {
-                return new BackupSource(path.toAbsolutePath().getParent(), Optional.empty(), Manifest.ofDump(path));
-            }
-            FileSystem archive = FileSystems.newFileSystem(path);
-            try {
-                Path root = archive.getPath("/");
-                return new BackupSource(root, Optional.of(archive), manifest(root, path));
-            } catch (CommandFailure | IOException e) {
-                archive.close();
-                throw e;
-            }
-        } catch (NoSuchFileException e) {
-            throw new CommandFailure(ExitCode.USAGE, path + " does not exist.", e);
-        } catch (ZipException | ProviderNotFoundException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    path
-                            + " is no backup, or it was cut off: what `slotkeeper backup --to -` writes ends with a manifest.",
-                    e);
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, path + " cannot be read: " + e + ".", e);
-        }
-    }
-
-    private static Manifest manifest(Path directory, Path named) throws IOException {
-        Path file = directory.resolve(Manifest.NAME);
-        if (!Files.exists(file)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    named + " holds no whole backup: it has no " + Manifest.NAME
-                            + ", which is written when all dumps are there. Use an earlier backup.");
-        }
-        Manifest manifest = Manifest.parse(Files.readAllBytes(file));
-        if (manifest.format() != Manifest.FORMAT || manifest.dumps() == null) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    named + " is a backup of form " + manifest.format() + "; this release reads form " + Manifest.FORMAT
-                            + ". Restore it with the release that wrote it, or a later one.");
-        }
-        return manifest;
+        this.folders = folders;
     }
 
     public Manifest manifest() {
         return manifest;
     }
 
-    /** A dump from its beginning, whatever number of files it has. */
+    /** Opens an RDB, however many files it consists of. */
     InputStream open(Manifest.Dump dump) {
-        return new DumpFiles(directory, dump.files());
+        return new DumpFiles(folders.apply(dump), dump.files());
     }
 
-    @Override
-    public void close() throws IOException {
-        if (archive.isPresent()) {
-            archive.get().close();
+    /** Parses an RDB and compares it with the manifest. */
+    Inspection inspect(Manifest.Dump dump, Selection selection, long nowMillis, Inspection.KeyVisitor visitor) throws IOException {
+        try (InputStream in = open(dump)) {
+            Inspection found = Inspection.of(in, OutputStream.nullOutputStream(), selection.within(dump), nowMillis, visitor);
+            if (!dump.sha256().isEmpty() && !found.sha256().equals(dump.sha256())) {
+                throw new IOException("its SHA-256 differs from the one in the manifest");
+            }
+            return found;
+        } catch (RestoreFailure e) {
+            throw e;
+        } catch (AofException e) {
+            throw new IOException(dump.shard() + " is an append-only file (AOF) with an RDB preamble. " + AOF_ADVICE, e);
+        } catch (IOException e) {
+            throw new IOException("the RDB " + dump.shard() + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Parses all RDBs in parallel. The visitor is called from several threads. */
+    BackupContents inspect(Crew crew, Selection selection, long nowMillis, Inspection.KeyVisitor visitor) throws IOException, InterruptedException {
+        return new BackupContents(crew.all(manifest.dumps().stream()
+                .<Callable<Inspection>>map(dump -> () -> inspect(dump, selection, nowMillis, visitor))
+                .toList()));
+    }
+
+    /**
+     * Parses all RDBs and compares them with the manifest. It needs no cluster.
+     *
+     * @param progress called every few seconds
+     */
+    public BackupContents verify(Runnable progress) throws IOException, InterruptedException {
+        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors(), progress)) {
+            return inspect(crew, Selection.ALL, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
+        }
+    }
+
+    /** Returns a warning for each file that is only the base of a multi-part AOF, and so lacks all later writes. */
+    public List<String> aofBaseWarnings(BackupContents contents) {
+        List<String> warnings = new ArrayList<>();
+        for (int i = 0; i < manifest.dumps().size(); i++) {
+            Manifest.Dump dump = manifest.dumps().get(i);
+            String name = dump.shard();
+            // A single-file AOF with nothing behind its preamble is complete.
+            if (name.endsWith(".base.rdb") || (contents.rdbs().get(i).isAofBase() && !name.endsWith(".aof"))) {
+                warnings.add(name + " is only the base of an append-only file (AOF), and lacks all writes since the last rewrite. " + AOF_ADVICE);
+            }
+        }
+        return warnings;
+    }
+
+    /** Where it was found. For a series of backups, this names the one that was chosen. */
+    @Override
+    public String toString() {
+        return location;
     }
 }

@@ -1,120 +1,110 @@
 package io.slotkeeper.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.ProblemException;
-import io.slotkeeper.cli.node.NodeAccess;
-import io.slotkeeper.cli.node.NodeLink;
-import io.slotkeeper.cli.node.ShardNode;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.core.resp.Answer;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.slotkeeper.core.declare.MemoryRules;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.cli.node.ShardNode;
+import java.util.Set;
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.function.Consumer;
-
+import io.slotkeeper.core.resp.Answer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import java.util.Objects;
+import java.util.regex.Pattern;
 /**
- * What is declared for all nodes alike, as a backup keeps it.
+ * The users, settings and functions that are declared for all nodes, as the manifest stores them.
  *
- * @param users by name: their rules, with the hashes of their passwords
- * @param settings by name
- * @param functions code of the libraries, by name
+ * @param users ACL rules with password hashes, by name
+ * @param settings values by name
+ * @param functions library code by name
  */
 public record Declarations(Map<String, String> users, Map<String, String> settings, Map<String, String> functions) {
-    private static final String PATH = "/v1/declared";
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final int USER_WORDS = 3;
-    private static final int MOST_ATTEMPTS = 10;
+    static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
+    static final String PATH = "/v1/declared";
 
-    /**
-     * Asks for them. Coordinators tell no passwords, not even their hashes: those come from a node.
-     *
-     * @param listener hears when that is forbidden
-     */
-    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener)
-            throws IOException {
-        JsonNode declared = Json.parse(client.get(PATH));
-        Map<String, String> users = new TreeMap<>();
-        if (!declared.path("users").isEmpty()) {
-            try (NodeLink link = NodeLink.open(node, access)) {
-                Answer list = link.ask("ACL", "LIST");
-                if (list.isError()) {
-                    listener.accept(
-                            "Declared users are not saved: " + node + " refuses ACL LIST: " + list.text() + ".");
-                }
-                for (Answer line : list.elements()) {
-                    String[] words = line.text().split(" ", USER_WORDS);
-                    if (words.length == USER_WORDS) {
-                        users.put(words[1], words[2]);
-                    }
-                }
-            }
-        }
-        users.keySet().retainAll(values(declared.path("users"), "rules").keySet());
-        return new Declarations(
-                users, values(declared.path("settings"), "value"), values(declared.path("functions"), "code"));
+    private static final int ACL_LIST_WORDS = 3;
+    private static final Pattern PASSWORD_HASH = Pattern.compile("(?<=^| )#[0-9a-f]{64}( |$)");
+
+    public Declarations {
+        users = Objects.requireNonNullElse(users, Map.of());
+        settings = Objects.requireNonNullElse(settings, Map.of());
+        functions = Objects.requireNonNullElse(functions, Map.of());
     }
 
-    /** One field of each element, by name. The text is kept exactly: the code of a library has line breaks. */
-    static Map<String, String> values(JsonNode list, String field) {
+    /**
+     * Reads the declarations of a cluster. Coordinators never reveal password hashes, so the users come from a node.
+     */
+    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener) throws IOException {
+        Declarations declared = parse(client.get(PATH));
+        if (declared.users.isEmpty()) {
+            return declared;
+        }
+        Map<String, String> users = new TreeMap<>();
+        try (NodeLink link = NodeLink.open(node, access)) {
+            Answer list = link.ask("ACL", "LIST");
+            for (Answer line : list.elements()) {
+                String[] words = line.text().split(" ", ACL_LIST_WORDS);
+                if (words.length == ACL_LIST_WORDS && declared.users.containsKey(words[1])) {
+                    users.put(words[1], words[2]);
+                }
+            }
+            Set<String> missing = minus(declared.users, users.keySet()).keySet();
+            if (!missing.isEmpty()) {
+                listener.accept("Warning: the declared users " + String.join(", ", missing) + " are not saved, because " + node
+                        + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
+            }
+        }
+        return new Declarations(users, declared.settings, declared.functions);
+    }
+
+    /** Parses the response of {@value #PATH}. The text is kept exactly, including the line breaks of libraries. */
+    static Declarations parse(String response) {
+        JsonNode declared = Json.parse(response);
+        return new Declarations(values(declared.path("users"), "rules"), values(declared.path("settings"), "value"), values(declared.path("functions"), "code"));
+    }
+
+    private static Map<String, String> values(JsonNode list, String field) {
         Map<String, String> values = new TreeMap<>();
-        Json.elements(list)
-                .forEach(each ->
-                        values.put(each.path("name").asText(), each.path(field).asText()));
+        Json.elements(list).forEach(each -> values.put(each.path("name").asText(), each.path(field).asText()));
         return values;
     }
 
-    /**
-     * Declares them in another cluster.
-     *
-     * @param replace whether those of the same name are replaced, and not left as they are
-     * @param listener hears of those that are refused
-     */
-    void restore(CoordinatorClient client, boolean replace, Consumer<String> listener) throws InterruptedException {
-        JsonNode present = Json.parse(client.get(PATH));
-        restore(client, "user", "rules", users, replace ? null : present.path("users"), listener);
-        restore(client, "setting", "value", settings, replace ? null : present.path("settings"), listener);
-        restore(client, "function", "code", functions, replace ? null : present.path("functions"), listener);
+    Declarations withoutPasswordHashes() {
+        Map<String, String> redacted = new TreeMap<>(users);
+        redacted.replaceAll((name, rules) -> PASSWORD_HASH.matcher(rules).replaceAll("").strip());
+        return new Declarations(redacted, settings, functions);
     }
 
-    private static void restore(
-            CoordinatorClient client,
-            String kind,
-            String field,
-            Map<String, String> values,
-            JsonNode kept,
-            Consumer<String> listener)
-            throws InterruptedException {
-        Map<String, String> missing = new LinkedHashMap<>(values);
-        if (kept != null) {
-            missing.keySet().removeAll(values(kept, field).keySet());
-        }
-        for (Map.Entry<String, String> each : missing.entrySet()) {
-            try {
-                declare(client, Json.write(Map.of(kind, each.getKey(), field, each.getValue())));
-            } catch (CommandFailure e) {
-                listener.accept("The " + kind + " '" + each.getKey() + "' is not declared again: " + e.getMessage());
-            }
-        }
+    Declarations without(Set<String> settingNames) {
+        return new Declarations(users, minus(settings, settingNames), functions);
     }
 
-    /** Agents that have just started take none for a moment. */
-    private static void declare(CoordinatorClient client, String request) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                client.post(PATH, request, PATIENCE);
-                return;
-            } catch (ProblemException e) {
-                if (!e.code().equals("WRONG_STATE") || attempt == MOST_ATTEMPTS) {
-                    throw e;
-                }
-                // A primary that is missing may be there by then.
-                TimeUnit.SECONDS.sleep(1);
-            }
-        }
+    /** Leaves out every name that the other has. */
+    Declarations minus(Declarations other) {
+        return new Declarations(minus(users, other.users.keySet()), minus(settings, other.settings.keySet()), minus(functions, other.functions.keySet()));
+    }
+
+    private static Map<String, String> minus(Map<String, String> values, Set<String> names) {
+        Map<String, String> rest = new TreeMap<>(values);
+        rest.keySet().removeAll(names);
+        return rest;
+    }
+
+    /** Release 0.2.0 wrote the line breaks of libraries into the manifest as {@code ?}. The RDBs have the intact code. */
+    Declarations repairedFrom(List<byte[]> libraries) {
+        Map<String, String> repaired = new TreeMap<>(functions);
+        LibraryLoader.named(libraries).forEach((name, raw) -> repaired.computeIfPresent(
+                name, (same, code) -> code.contains("\n") ? code : new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+        return new Declarations(users, settings, repaired);
+    }
+
+    /** The declared {@code maxmemory} in bytes; 0 for none. */
+    long maxmemory() { return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
     }
 }

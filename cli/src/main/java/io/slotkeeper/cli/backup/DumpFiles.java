@@ -1,21 +1,20 @@
 package io.slotkeeper.cli.backup;
 
+import java.util.List;
+import io.slotkeeper.cli.storage.Folder;
+import java.util.ArrayDeque;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-
-/** Files that are read one behind the other, each opened when its turn comes. */
+import java.nio.file.NoSuchFileException;
+/** Concatenates files, and opens each only when it is needed. */
 final class DumpFiles extends InputStream {
-    private final Path directory;
+    private final Folder folder;
     private final Deque<String> names;
-    private InputStream present = nullInputStream();
+    private InputStream current = nullInputStream();
 
-    DumpFiles(Path directory, List<String> names) {
-        this.directory = directory;
+    DumpFiles(Folder folder, List<String> names) {
+        this.folder = folder;
         this.names = new ArrayDeque<>(names);
     }
 
@@ -26,25 +25,29 @@ final class DumpFiles extends InputStream {
     }
 
     @Override
-    public int read(byte[] bytes, int from, int count) throws IOException {
-        int read = present.read(bytes, from, count);
-        while (read < 0 && !names.isEmpty()) {
-            present.close();
-            present = open(names.remove());
-            read = present.read(bytes, from, count);
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        int count = current.read(bytes, offset, length);
+        while (count < 0 && !names.isEmpty()) {
+            current.close();
+            current = open(names.remove());
+            count = current.read(bytes, offset, length);
         }
-        return read;
+        return count;
     }
 
     private InputStream open(String name) throws IOException {
-        if (name.startsWith(".") || !Path.of(name).equals(Path.of(name).getFileName())) {
-            throw new IOException("the manifest names a file '" + name + "', which no backup has");
+        if (name.contains("/") || name.equals("..")) {
+            throw new IOException("the manifest names the file '" + name + "', which is outside the backup");
         }
-        return Files.newInputStream(directory.resolve(name));
+        try {
+            return folder.read(name);
+        } catch (NoSuchFileException e) {
+            throw new IOException("the file " + name + " is missing", e);
+        }
     }
 
     @Override
     public void close() throws IOException {
-        present.close();
+        current.close();
     }
 }

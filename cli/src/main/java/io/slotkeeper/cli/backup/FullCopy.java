@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.backup;
 
+import java.io.InputStream;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import java.io.IOException;
@@ -12,7 +13,6 @@ public final class FullCopy {
     /** A server saves one thing at a time, and what it is at may take long; meanwhile it gives signs of life. */
     private static final int SIGN_MILLIS = 60_000;
 
-    private static final int MARK = 40;
     private static final int CHUNK = 1 << 16;
 
     private final NodeLink link;
@@ -81,55 +81,17 @@ public final class FullCopy {
         }
     }
 
-    /** Writes the whole dump. Fails when the node is lost in the middle. */
+    /** Returns the RDB. Reading it throws a {@link LostNodeException} if the connection is lost. */
+    InputStream open(Arrivals arrivals) throws IOException {
+        return new SyncPayload(link, line(link), arrivals);
+    }
+
+    /** Writes the whole RDB to a stream. */
     public void copyTo(OutputStream out, Arrivals arrivals) throws IOException, InterruptedException {
-        String header = line(link);
-        if (header.startsWith("$EOF:") && header.length() == MARK + 5) {
-            copyToMark(bytes(header.substring(5)), out, arrivals);
-        } else if (header.matches("\\$[0-9]{1,18}")) {
-            copy(Long.parseLong(header.substring(1)), out, arrivals);
-        } else {
-            throw new LostNodeException(link.node() + " sends no dump: " + header);
-        }
-    }
-
-    private void copy(long length, OutputStream out, Arrivals arrivals) throws IOException, InterruptedException {
+        InputStream rdb = open(arrivals);
         byte[] chunk = new byte[CHUNK];
-        for (long left = length; left > 0; ) {
-            int read = read(chunk, 0, (int) Math.min(left, CHUNK));
-            out.write(chunk, 0, read);
-            left -= read;
-            arrivals.arrived(read);
-        }
-    }
-
-    /** The length is not known before the end; there stands what was announced. */
-    private void copyToMark(byte[] mark, OutputStream out, Arrivals arrivals) throws IOException, InterruptedException {
-        byte[] chunk = new byte[CHUNK];
-        int held = 0;
-        while (true) {
-            int read = read(chunk, held, CHUNK - held);
-            int end = held + read;
-            arrivals.arrived(read);
-            if (end >= MARK && Arrays.equals(chunk, end - MARK, end, mark, 0, MARK)) {
-                out.write(chunk, 0, end - MARK);
-                return;
-            }
-            held = Math.min(end, MARK);
-            out.write(chunk, 0, end - held);
-            System.arraycopy(chunk, end - held, chunk, 0, held);
-        }
-    }
-
-    private int read(byte[] chunk, int from, int count) throws IOException {
-        try {
-            int read = link.stream().read(chunk, from, count);
-            if (read < 0) {
-                throw new LostNodeException(link.node() + " ended the dump in the middle");
-            }
-            return read;
-        } catch (IOException e) {
-            throw e instanceof LostNodeException ? e : new LostNodeException(link.node(), e);
+        for (int count = rdb.read(chunk); count >= 0; count = rdb.read(chunk)) {
+            out.write(chunk, 0, count);
         }
     }
 }

@@ -1,80 +1,122 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.cli.dump.DumpReader;
-import io.slotkeeper.cli.dump.DumpedKey;
-import io.slotkeeper.core.slot.KeySlot;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
+import io.slotkeeper.core.slot.SlotSet;
+import java.io.OutputStream;
+import java.io.InputStream;
 import java.util.Optional;
-
-/**
- * What a dump holds. It is read as a whole before any key is restored: whatever is wrong with it is known before anything has changed.
- */
+import java.util.EnumSet;
+import java.io.IOException;
+import io.slotkeeper.cli.dump.DumpReader;
+import java.util.Set;
+import java.util.BitSet;
+import io.slotkeeper.cli.dump.DumpedKey;
+/** What an RDB contains. Backup, verification and restore all parse an RDB with this class, so they agree on what is readable. */
 final class Inspection {
-    private final long[] bytes = new long[KeySlot.SLOTS];
+    /** Receives the keys that are selected and have not expired. They carry no payload. */
+    interface KeyVisitor {
+        KeyVisitor NONE = key -> {};
+
+        void visit(DumpedKey key) throws IOException;
+    }
+
+    private final BitSet slots = new BitSet();
+    private final Set<TransferMark> marks = EnumSet.noneOf(TransferMark.class);
     private long keys;
-    private long ofOtherDatabases;
+    private long expired;
+    private long otherDatabases;
+    private long largestValue;
+    private long bytes;
+    private String sha256 = "";
+    private boolean aofBase;
     private List<byte[]> libraries = List.of();
 
     private Inspection() {}
 
-    /** Of the keys of a slot that are restored. */
-    long bytes(int slot) {
-        return bytes[slot];
+    /**
+     * Parses an RDB to its end.
+     *
+     * @param copy receives every byte that is read
+     * @param nowMillis keys that expire before this time count as expired
+     * @throws DumpFormatException if the RDB is damaged or uses an unknown format
+     */
+    static Inspection of(InputStream rdb, OutputStream copy, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
+        Inspection found = new Inspection();
+        MeasuredInput measured = new MeasuredInput(rdb, copy);
+        DumpReader reader = new DumpReader(measured, false);
+        for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
+            found.add(next.get(), selection, nowMillis, visitor);
+        }
+        reader.requireEndOfFile();
+        found.bytes = measured.bytes();
+        found.sha256 = measured.sha256();
+        found.aofBase = reader.isAofBase();
+        found.libraries = reader.libraries();
+        return found;
     }
 
-    /** How many keys are restored. */
+    private void add(DumpedKey key, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
+        // A restore holds the values of keys that it skips in memory too.
+        largestValue = Math.max(largestValue, key.size());
+        Optional<TransferMark> mark = TransferMark.of(key.name());
+        if (key.database() != 0) {
+            otherDatabases++;
+        } else if (mark.isPresent()) {
+            marks.add(mark.get());
+        } else if (selection.includes(key)) {
+            if (key.isExpiredAt(nowMillis)) {
+                expired++;
+            } else {
+                keys++;
+                slots.set(key.slot());
+                visitor.visit(key);
+            }
+        }
+    }
+
+    /** The number of selected keys that have not expired. */
     long keys() {
         return keys;
     }
 
-    /** How many keys are left out, since they are not in database 0. */
-    long ofOtherDatabases() {
-        return ofOtherDatabases;
+    /** The slots of those keys. */
+    SlotSet slots() {
+        return SlotSet.ofSlots(slots.stream());
     }
 
-    /** The code of the libraries of functions. */
+    /** The number of selected keys that have expired. */
+    long expired() {
+        return expired;
+    }
+
+    /** The number of keys in databases other than 0. */
+    long otherDatabases() {
+        return otherDatabases;
+    }
+
+    /** The size of the largest key in the RDB, in bytes. */
+    long largestValue() {
+        return largestValue;
+    }
+
+    Set<TransferMark> marks() {
+        return marks;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    String sha256() {
+        return sha256;
+    }
+
+    boolean isAofBase() {
+        return aofBase;
+    }
+
+    /** The code of the function libraries. */
     List<byte[]> libraries() {
         return libraries;
-    }
-
-    /**
-     * Reads a dump.
-     *
-     * @throws IOException if it is damaged, not the one of the manifest, or holds what cannot be restored
-     */
-    static Inspection of(BackupSource source, Manifest.Dump dump, Optional<KeyPattern> pattern) throws IOException {
-        MessageDigest digest = MeasuredStream.digest();
-        Selection selection = Selection.of(dump, pattern);
-        Inspection found = new Inspection();
-        try (InputStream in = new DigestInputStream(source.open(dump), digest)) {
-            DumpReader reader = new DumpReader(in, false);
-            for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
-                DumpedKey key = next.get();
-                if (key.database() != 0 && pattern.isEmpty()) {
-                    throw new IOException("it holds keys of database " + key.database()
-                            + ", and only database 0 can be restored; --match '*' leaves the others out");
-                }
-                found.ofOtherDatabases += key.database() == 0 ? 0 : 1;
-                if (selection.takes(key)) {
-                    found.bytes[key.slot()] += key.size();
-                    found.keys++;
-                }
-            }
-            in.transferTo(OutputStream.nullOutputStream());
-            if (!dump.sha256().isEmpty()
-                    && !HexFormat.of().formatHex(digest.digest()).equals(dump.sha256())) {
-                throw new IOException("it is not what was saved: its SHA-256 is not that of the manifest");
-            }
-            found.libraries = reader.libraries();
-            return found;
-        } catch (IOException e) {
-            throw new IOException("the dump " + dump.shard() + " cannot be used: " + e.getMessage(), e);
-        }
     }
 }

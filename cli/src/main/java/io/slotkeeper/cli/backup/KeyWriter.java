@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Puts keys where they belong. A key that a node did not take because its slot, or the shard's primary, has changed goes to the next one. Used
  * by one thread.
  */
-final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent> {
+final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Outcome<KeyWriter.Sent> {
     private static final byte[] RESTORE = "RESTORE".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ABSOLUTE = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] REPLACE = "REPLACE".getBytes(StandardCharsets.US_ASCII);
@@ -29,7 +29,11 @@ final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent
     private List<Sent> again = new ArrayList<>();
     private String trouble = "";
 
-    /** A key, and whether it may be there already since an answer was lost. */
+    /**
+     * A key on its way.
+     *
+     * @param unsure whether an earlier attempt may have succeeded, because its reply was lost
+     */
     record Sent(DumpedKey key, boolean unsure) {}
 
     /** @param replaced in other slots a key that is there stays as it is */
@@ -40,51 +44,50 @@ final class KeyWriter implements Closeable, KeyedPipeline.Outcome<KeyWriter.Sent
         this.pipeline = new KeyedPipeline<>(target, this);
     }
 
-    /** Sends a key, and waits for earlier ones when many are on their way. */
-    void write(DumpedKey key) throws IOException, InterruptedException {
-        target.requireTakes(key.name(), key.payload().length);
+    /** Sends a key, and waits for earlier ones when many are in flight. */
+    @Override
+    public void write(DumpedKey key) throws IOException, InterruptedException {
+        if (key.isExpiredAt(target.nowMillis())) {
+            // With REPLACE, the server would delete a live key of this name.
+            count.expired.increment();
+            return;
+        }
         send(new Sent(key, false));
         repeat();
     }
 
-    /** Waits until every key is there. */
-    void finish() throws IOException, InterruptedException {
+    /** Waits until every key is stored. */
+    @Override
+    public void finish() throws IOException, InterruptedException {
         pipeline.settle();
         repeat();
     }
 
     private void send(Sent next) throws IOException {
         DumpedKey key = next.key();
+        byte[] payload = target.dialect().adapt(key.payload());
+        target.requireTakes(key.name(), payload.length);
         byte[] expires = Long.toString(key.expiresAtMillis()).getBytes(StandardCharsets.US_ASCII);
+        long size = (long) key.name().length + payload.length;
         if (replaced.contains(key.slot())) {
-            pipeline.send(
-                    key.slot(),
-                    next,
-                    key.payload().length,
-                    RESTORE,
-                    key.name(),
-                    expires,
-                    key.payload(),
-                    ABSOLUTE,
-                    REPLACE);
+            pipeline.send(key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSOLUTE, REPLACE);
         } else {
-            pipeline.send(
-                    key.slot(), next, key.payload().length, RESTORE, key.name(), expires, key.payload(), ABSOLUTE);
+            pipeline.send(key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSOLUTE);
         }
     }
 
     @Override
     public void answered(ShardNode node, Sent done, Answer answer) throws RestoreFailure {
         if (!answer.isError()) {
-            count.restored();
+            count.restored.increment();
         } else if (answer.code().equals("BUSYKEY")) {
             if (done.unsure()) {
-                count.restored();
+                count.restored.increment();
             } else {
-                count.present();
+                count.present.increment();
             }
         } else if (RestoreFailure.isUnreadable(answer)) {
-            count.unreadable(done.key().name());
+            count.unreadable.add(done.key().name());
         } else if (RestoreFailure.isFinal(answer)) {
             throw new RestoreFailure(node, answer);
         } else {

@@ -1,5 +1,8 @@
 package io.slotkeeper.cli.backup;
 
+import java.util.Set;
+import java.util.Optional;
+import java.util.TreeSet;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Gives every shard the libraries of functions of a backup.
  *
- * @param listener hears of shards that do not take one
+ * @param listener receives warnings
  */
 public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     private static final Pattern NAME = Pattern.compile("name=[\"']?(\\w+)", Pattern.CASE_INSENSITIVE);
@@ -41,22 +44,42 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         return named;
     }
 
-    /** Gives them to all shards. */
+    /** Loads the libraries into all shards, and reports those that are refused to the listener. */
     public void load(List<byte[]> libraries, boolean replace) throws IOException {
-        for (String code : named(libraries).values()) {
-            for (ShardMap.Shard shard : target.shards()) {
-                load(shard, code, replace);
-            }
-        }
+        load(libraries, replace, target.shards()).forEach(listener);
     }
 
-    private void load(ShardMap.Shard shard, String code, boolean replace) throws IOException {
-        Answer answer =
-                replace ? change(shard, "FUNCTION", "LOAD", "REPLACE", code) : change(shard, "FUNCTION", "LOAD", code);
-        if (answer.isError()) {
-            listener.accept("Shard " + shard.id() + " has not taken the library of functions '" + name(code) + "': "
-                    + answer.text() + ".");
+    /** Loads the libraries into these shards, and returns one sentence for each library that was refused. */
+    List<String> load(List<byte[]> libraries, boolean replace, List<ShardMap.Shard> shards) throws IOException {
+        Map<String, String> refused = new TreeMap<>();
+        Set<String> kept = new TreeSet<>();
+        for (Map.Entry<String, String> library : named(libraries).entrySet()) {
+            String name = library.getKey();
+            for (ShardMap.Shard shard : shards) {
+                Answer answer = replace ? change(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue()) : change(shard, "FUNCTION", "LOAD", library.getValue());
+                if (answer.isError() && answer.text().contains("Library '" + name + "' already exists")) {
+                    kept.add(name);
+                } else if (answer.isError()) {
+                    refused.putIfAbsent(name, "Shard " + shard.id() + " refused the function library '" + name + "': " + answer.text() + ".");
+                }
+            }
         }
+        if (!kept.isEmpty()) {
+            listener.accept("These function libraries already exist and are kept: " + String.join(", ", kept) + ".");
+        }
+        return List.copyOf(refused.values());
+    }
+
+    /** Returns why one of these shards cannot load any library; empty if all of them can. */
+    Optional<String> obstacle(List<ShardMap.Shard> shards) throws IOException {
+        for (ShardMap.Shard shard : shards) {
+            // A server that supports the command complains about the empty code, and loads nothing.
+            Answer answer = change(shard, "FUNCTION", "LOAD", "");
+            if (answer.code().equals("NOPERM") || answer.text().contains("unknown command")) {
+                return Optional.of("The backup has functions, but shard " + shard.id() + " refuses FUNCTION LOAD, which needs Redis 7 and the right +function.");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Removes libraries by their names. */

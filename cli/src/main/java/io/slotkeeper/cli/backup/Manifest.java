@@ -1,5 +1,8 @@
 package io.slotkeeper.cli.backup;
 
+import java.util.Optional;
+import java.util.Objects;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -56,13 +59,52 @@ public record Manifest(int format, long version, String begun, String ended, Lis
             String role,
             String server,
             String history,
-            long offset) {}
+            long offset) {
+        /** Describes an RDB file without a manifest. */
+        static Dump ofFile(String label, String name, long bytes) {
+            return new Dump(label, SlotSet.all().toString(), List.of(name), bytes, "", "", "", "", "", 0);
+        }
+    }
 
-    /** That of a dump which some server has written by itself: all of it counts. */
-    static Manifest ofDump(Path file) throws IOException {
-        String name = file.getFileName().toString();
-        Dump dump = new Dump(name, SlotSet.all().toString(), List.of(name), Files.size(file), "", "", "", "", "", 0);
-        return new Manifest(FORMAT, 0, "", "", List.of(dump), null);
+    /** Describes RDB files that servers wrote themselves. All of their keys count. */
+    static Manifest ofRdbs(List<Dump> dumps) {
+        return new Manifest(FORMAT, 0, "", "", dumps, null);
+    }
+
+    /** Returns a copy that is safe to print. */
+    public Manifest withoutPasswordHashes() {
+        return new Manifest(format, version, begun, ended, dumps, declarations().withoutPasswordHashes());
+    }
+
+    /** Like {@link #declared}, but never null. */
+    public Declarations declarations() {
+        return Objects.requireNonNullElse(declared, Declarations.NONE);
+    }
+
+    /** Throws unless every RDB is fully described and every slot belongs to exactly one of them. */
+    void requireConsistent() throws IOException {
+        SlotSet covered = SlotSet.empty();
+        for (Dump dump : dumps) {
+            if (dump == null || Stream.of(dump.shard(), dump.slots(), dump.files(), dump.sha256()).anyMatch(Objects::isNull)) {
+                throw new IOException("an entry is incomplete");
+            }
+            SlotSet slots = slots(dump);
+            if (covered.intersects(slots)) {
+                throw new IOException("it lists the slots " + covered.intersect(slots) + " twice");
+            }
+            covered = covered.union(slots);
+        }
+        if (!covered.equals(SlotSet.all())) {
+            throw new IOException("it lists no RDB for the slots " + SlotSet.all().minus(covered));
+        }
+    }
+
+    private static SlotSet slots(Dump dump) throws IOException {
+        try {
+            return SlotSet.parse(dump.slots());
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the slots of " + dump.shard() + " are invalid", e);
+        }
     }
 
     /** As JSON. */
@@ -75,7 +117,12 @@ public record Manifest(int format, long version, String begun, String ended, Lis
     }
 
     static Manifest parse(byte[] json) throws IOException {
-        return JSON.readValue(json, Manifest.class);
+        try {
+            return Optional.ofNullable(JSON.readValue(json, Manifest.class)).orElseThrow(() -> new IOException("it is empty"));
+        } catch (JsonProcessingException e) {
+            // The parser's own message quotes the input, which holds password hashes.
+            throw new IOException("it is not the expected JSON", e);
+        }
     }
 
     /** Of all dumps. */

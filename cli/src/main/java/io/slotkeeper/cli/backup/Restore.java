@@ -1,158 +1,133 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.dump.DumpReader;
-import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.node.ShardMap;
+import java.util.Set;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.core.slot.SlotSet;
-import java.io.IOException;
-import java.io.InputStream;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.io.IOException;
 import java.util.function.Consumer;
+import io.slotkeeper.cli.backup.RestoreOptions.Flag;
 
 /**
- * Puts what a backup holds into a cluster, each key where its slot is now. All dumps are read through first, so that whatever is wrong with
- * them is known before anything has changed.
+ * Restores a backup into a cluster, each key to the shard that owns its slot now. An instance runs once.
+ *
+ * <pre>
+ * plan      parse the whole backup and check it against the cluster; a dry run ends here
+ * mark      record in the cluster which backup is being restored
+ * copy      load functions and keys, and repeat that for slots whose primary failed meanwhile
+ * count     check that the cluster holds the keys
+ * declare   restore settings and users last, so that applications cannot log in to partial data
+ * </pre>
  */
 public final class Restore {
     private final CoordinatorClient client;
     private final NodeAccess access;
-    private final Optional<KeyPattern> pattern;
-    private final boolean replace;
+    private final RestoreOptions options;
     private final Consumer<String> listener;
     private final RestoreCount count = new RestoreCount();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private volatile boolean started;
 
-    /**
-     * Does nothing yet.
-     *
-     * @param pattern chosen keys, for a cluster that holds others already; without it the cluster has to be empty
-     * @param replace whether keys that are there are replaced, and not left as they are
-     * @param listener hears how far it is, on any thread
-     */
-    public Restore(
-            CoordinatorClient client,
-            NodeAccess access,
-            Optional<KeyPattern> pattern,
-            boolean replace,
-            Consumer<String> listener) {
+    /** @param listener receives progress and warnings, on any thread */
+    public Restore(CoordinatorClient client, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
         this.client = client;
         this.access = access;
-        this.pattern = pattern;
-        this.replace = replace;
+        this.options = options;
         this.listener = listener;
     }
 
     /**
-     * Restores.
+     * Runs the restore.
      *
-     * @param dryRun only finds out whether it could be done
-     * @return how many keys there are to restore, and what has become of them
-     * @throws CommandFailure if it cannot be done, or not to the end; the text says what is there then
+     * @throws CommandFailure if it is refused or cannot finish; the message says whether the cluster has changed
      */
-    public RestoreResult run(BackupSource source, boolean dryRun) {
-        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors() * 2, this::tell)) {
+    public RestoreResult run(BackupSource source) {
+        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
             RestoreTarget target = new RestoreTarget(client, access);
-            requireEmpty(target);
-            List<Inspection> dumps = crew.all(source.manifest().dumps().stream()
-                    .<Callable<Inspection>>map(dump -> () -> Inspection.of(source, dump, pattern))
-                    .toList());
-            target.requireRoom(dumps);
-            tellOfOtherDatabases(dumps);
-            long keys = dumps.stream().mapToLong(Inspection::keys).sum();
-            if (dryRun) {
-                return new RestoreResult(keys, 0, 0, List.of());
+            RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, crew);
+            BackupContents contents = plan.input().contents();
+            if (options.has(Flag.DRY_RUN)) {
+                return new RestoreResult(contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
             }
-            listener.accept("The backup is whole. " + keys + " keys are restored into "
-                    + target.shards().size() + " shards.");
-            restore(source, target, dumps, crew);
-            return count.result();
+            listener.accept("Restoring " + contents.keys() + " keys from " + source + " into " + target.shards().size() + " shards.");
+            started = true;
+            execute(plan, target);
+            return new RestoreResult(count.restored.sum(), count.present.sum(), count.expired.sum(), count.unreadable.count(), List.copyOf(problems));
         } catch (IOException e) {
-            RestoreResult done = count.result();
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    (done.restored() == 0
-                                    ? "Nothing was restored: "
-                                    : "Not all was restored, but " + done.restored() + " keys: ")
-                            + e.getMessage() + "."
-                            + (done.restored() == 0 || pattern.isPresent()
-                                    ? ""
-                                    : " Then go on with --match '*', which leaves the keys that are there as they are."),
-                    e);
+            throw new CommandFailure(ExitCode.FAILED, describe(e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted; some keys may be there.", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, describe("interrupted"), e);
         }
     }
 
-    private void tell() {
-        long restored = count.result().restored();
-        listener.accept(restored == 0 ? "The backup is being read through." : restored + " keys are there.");
-    }
-
-    private void tellOfOtherDatabases(List<Inspection> dumps) {
-        long keys = dumps.stream().mapToLong(Inspection::ofOtherDatabases).sum();
-        if (keys > 0) {
-            listener.accept(keys + " keys of other databases than 0 are left out.");
+    private String describe(String cause) {
+        if (!started) {
+            return "Nothing was restored: " + cause + ".";
         }
+        return "The restore stopped after " + count.restored.sum() + " keys: " + cause + ". To continue, run the command again" + (options.isPartial() ? "." : " with --resume.");
     }
 
-    private void requireEmpty(RestoreTarget target) throws IOException {
-        long keys = pattern.isPresent() ? 0 : target.keys();
-        if (keys > 0) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "Nothing was restored: the cluster holds " + keys
-                            + " keys. Name the keys that are wanted with --match, for"
-                            + " example --match '*'; those that are there stay as they are, unless you add --replace.");
-        }
+    private void reportProgress() {
+        listener.accept(started ? count.restored.sum() + " keys restored so far." : "Checking the backup.");
     }
 
-    private void restore(BackupSource source, RestoreTarget target, List<Inspection> dumps, Crew crew)
-            throws IOException, InterruptedException {
+    private void execute(RestorePlan plan, RestoreTarget target) throws IOException, InterruptedException {
+        RestoreMark mark = new RestoreMark(target);
         try (LossWatch watch = new LossWatch(target)) {
-            List<byte[]> libraries = pattern.isPresent()
-                    ? List.of()
-                    : dumps.stream().flatMap(dump -> dump.libraries().stream()).toList();
-            new LibraryLoader(target, listener).load(libraries, replace);
-            pass(source, target, crew, SlotSet.all(), count);
-            if (pattern.isEmpty() && source.manifest().declared() != null) {
-                source.manifest().declared().restore(client, replace, listener);
+            if (plan.full()) {
+                mark.write(plan.input().contents().id());
             }
-            for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
-                listener.accept(
-                        "A primary is new or gone, or has restarted: keys that it may lack are restored again.");
-                new LibraryLoader(target, thereAlready -> {}).load(libraries, replace);
-                pass(source, target, crew, lost, new RestoreCount());
+            copy(plan, target, SlotSet.all(), count, listener);
+            repairLosses(plan, target, watch);
+            if (count.unreadable.count() > 0) {
+                problems.add("The servers rejected the values of " + count.unreadable + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
+            }
+            if (plan.full()) {
+                checkKeyCount(plan, target, watch);
+                problems.addAll(new DeclarationRestorer(client, listener).declare(plan.declarations(), options.has(Flag.FORCE)));
+                repairLosses(plan, target, watch);
+                mark.remove();
             }
         }
     }
 
-    /** @param doubtful slots whose keys may still be what they were before the restore; those of others only their clients have changed */
-    private void pass(BackupSource source, RestoreTarget target, Crew crew, SlotSet doubtful, RestoreCount counted)
-            throws IOException, InterruptedException {
-        SlotSet replaced = replace ? doubtful : SlotSet.empty();
-        crew.all(source.manifest().dumps().stream()
-                .<Callable<Boolean>>map(dump -> () -> restore(source, dump, new KeyWriter(target, replaced, counted)))
-                .toList());
+    /** Returns whether a primary had failed. */
+    private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch) throws IOException, InterruptedException {
+        boolean repaired = false;
+        for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
+            listener.accept("A primary was replaced or restarted. Restoring the keys that it may lack again.");
+            copy(plan, target, lost, new RestoreCount(), message -> {});
+            repaired = true;
+        }
+        return repaired;
     }
 
-    private boolean restore(BackupSource source, Manifest.Dump dump, KeyWriter keys)
-            throws IOException, InterruptedException {
-        Selection selection = Selection.of(dump, pattern);
-        try (InputStream in = source.open(dump);
-                KeyWriter writer = keys) {
-            DumpReader reader = new DumpReader(in, true);
-            for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
-                if (selection.takes(next.get())) {
-                    writer.write(next.get());
-                }
-            }
-            writer.finish();
-            return true;
+    /** @param doubtful slots whose keys may still have their values from before the restore; elsewhere only clients have changed them */
+    private void copy(RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages) throws IOException, InterruptedException {
+        boolean replace = options.has(Flag.REPLACE);
+        List<ShardMap.Shard> shards = target.shards().stream().filter(plan.functionShards()).toList();
+        problems.addAll(new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
+        plan.input().read(() -> new KeyWriter(target, replace ? doubtful : SlotSet.empty(), counted), plan.inOrder());
+    }
+
+    /** DBSIZE is cheap but not exact while slots move, so a shortfall is confirmed key by key. */
+    private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch) throws IOException, InterruptedException {
+        long keys = new RestoreMark(target).otherKeys();
+        if (count.unreadable.count() > 0 || keys >= plan.tally().lastingKeys()) {
+            return;
+        }
+        KeySample absent;
+        do {
+            absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting).keys();
+        } while (repairLosses(plan, target, watch));
+        if (absent.count() > 0) {
+            problems.add("The cluster lacks " + absent + " that a client deleted during the restore. To restore them, run the command again with --resume.");
         }
     }
 }

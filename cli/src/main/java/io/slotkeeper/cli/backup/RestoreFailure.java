@@ -27,7 +27,7 @@ public final class RestoreFailure extends IOException {
     /** The command's own heap is full. */
     public static IOException of(OutOfMemoryError full) {
         return new IOException(
-                "a value does not fit into the memory of this command: give it more, as by SLOTKEEPER_JAVA_OPTS=-Xmx4g",
+                "a value does not fit into the memory of this command: give it more, as by SLOTKEEPER_JAVA_OPTS=-Xmx8g",
                 full);
     }
 

@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.backup;
 
 import java.util.List;
-
 /**
- * What has become of the keys.
+ * The outcome of a restore.
  *
- * @param restored so many are there now
- * @param present so many were there before, and are as they were
- * @param unreadable so many have values that the servers are too old for
- * @param names some of those
+ * @param restored keys that were written; in a dry run, the keys that were selected
+ * @param present keys that already existed and were left unchanged
+ * @param expired keys that were skipped because their TTL had passed
+ * @param unreadable keys whose values the servers rejected
+ * @param problems one sentence for each part of the backup that is not in the cluster although it was asked for
  */
-public record RestoreResult(long restored, long present, long unreadable, List<String> names) {}
+public record RestoreResult(long restored, long present, long expired, long unreadable, List<String> problems) {}

@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.backup;
 
+import java.util.ArrayList;
+import io.slotkeeper.cli.dump.RdbDialect;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
@@ -36,6 +38,8 @@ public final class RestoreTarget {
     private final CoordinatorClient client;
     private final NodeAccess access;
     private final long longest;
+ private final RdbDialect dialect;
+ private final long clockOffsetMillis;
     private ShardMap map;
     private ShardMap.Shard[] owners;
     private long readNanos;
@@ -61,6 +65,26 @@ public final class RestoreTarget {
         this.access = access;
         take(ShardMap.of(client));
         this.longest = longest();
+        List<RdbDialect> dialects = new ArrayList<>();
+        long offset = 0;
+        for (ShardMap.Shard shard : shards()) {
+            Answer server = ask(shard, "INFO", "server");
+            dialects.add(RdbDialect.of(server.text()));
+            long micros = server.number("server_time_usec");
+            offset = micros < 0 ? offset : Math.min(offset, micros / 1000 - System.currentTimeMillis());
+        }
+        this.dialect = dialects.stream().reduce(RdbDialect::commonWith).orElseThrow();
+        this.clockOffsetMillis = offset;
+    }
+
+    /** The encodings that all primaries can load. */
+    public RdbDialect dialect() {
+        return dialect;
+    }
+
+    /** The time on the slowest clock among this machine and the primaries, so that no key is skipped as expired too early. */
+    long nowMillis() {
+        return System.currentTimeMillis() + clockOffsetMillis;
     }
 
     /** Users without the right to ask have the usual limit. */
@@ -175,29 +199,6 @@ public final class RestoreTarget {
     /** As they were when somebody asked last. */
     public synchronized List<ShardMap.Shard> shards() {
         return map.shards();
-    }
-
-    /**
-     * Holds every shard's memory against what is to come. A value takes no less there than in the dump.
-     *
-     * @throws CommandFailure if it cannot fit
-     */
-    void requireRoom(List<Inspection> dumps) throws IOException {
-        for (ShardMap.Shard shard : shards()) {
-            long coming = dumps.stream()
-                    .mapToLong(dump ->
-                            shard.slots().stream().mapToLong(dump::bytes).sum())
-                    .sum();
-            Answer memory = ask(shard, "INFO", "memory");
-            long most = memory.number("maxmemory");
-            if (most > 0 && memory.number("used_memory") + coming > most) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "Nothing was restored: shard " + shard.id() + " gets " + coming + " bytes or more, and has "
-                                + Math.max(0, most - memory.number("used_memory")) + " left of its maxmemory " + most
-                                + ". Raise that, or give the cluster more shards.");
-            }
-        }
     }
 
     /** How many keys there are, in all shards. */

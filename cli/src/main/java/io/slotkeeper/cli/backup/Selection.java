@@ -1,18 +1,23 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.cli.dump.DumpedKey;
-import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.cli.dump.DumpedKey;
+/**
+ * Which keys of an RDB are restored: those of database 0 that are in the chosen slots and match the pattern.
+ *
+ * @param pattern empty for all keys
+ */
+public record Selection(SlotSet slots, Optional<KeyPattern> pattern) {
+    /** All keys. */
+    public static final Selection ALL = new Selection(SlotSet.all(), Optional.empty());
 
-/** Which keys of a dump are restored: those of database 0 in slots that its shard owned, and of them what people want. */
-record Selection(SlotSet slots, Optional<KeyPattern> pattern) {
-    static Selection of(Manifest.Dump dump, Optional<KeyPattern> pattern) {
-        return new Selection(SlotSet.parse(dump.slots()), pattern);
+    /** Narrows the selection to the slots that the RDB's shard owned. Other keys in it are leftovers of a migration. */
+    Selection within(Manifest.Dump dump) {
+        return new Selection(slots.intersect(SlotSet.parse(dump.slots())), pattern);
     }
 
-    boolean takes(DumpedKey key) {
-        return key.database() == 0
-                && slots.contains(key.slot())
-                && pattern.map(wanted -> wanted.matches(key.name())).orElse(true);
+    boolean includes(DumpedKey key) {
+        return key.database() == 0 && slots.contains(key.slot()) && (pattern.isEmpty() || pattern.get().matches(key.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.backup;
 
+import java.io.InputStream;
 import io.slotkeeper.cli.node.HalfMovedSlots;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
@@ -29,7 +30,7 @@ final class ShardDump implements Closeable {
     private final NodeAccess access;
     private NodeLink link;
     private boolean fromReplica;
-    private boolean otherDatabases;
+    private long usedMemory;
     private FullCopy copy;
     private String server = "";
 
@@ -47,10 +48,6 @@ final class ShardDump implements Closeable {
         ShardDump dump = new ShardDump(shard, access);
         try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
             requireWholeSlots(primary);
-            dump.otherDatabases = !Keyspace.parse(
-                            primary.require("INFO", "keyspace").text())
-                    .otherDatabases()
-                    .isEmpty();
             Answer wanted = primary.require("INFO", "replication");
             for (ShardNode replica : shard.nodes().subList(0, shard.nodes().size() - 1)) {
                 if (dump.isCaughtUp(replica, wanted)) {
@@ -98,6 +95,7 @@ final class ShardDump implements Closeable {
     /** Has the node begin; done when its memory is as it will be saved. */
     void start() throws IOException {
         server = version(link.require("INFO", "server"));
+ usedMemory = link.require("INFO", "memory").number("used_memory");
         // Older servers do not know this one, and send what is written meanwhile as well; it is not read.
         link.ask("REPLCONF", "rdb-only", "1");
         FullCopy.acceptValkeyFormat(link);
@@ -131,18 +129,18 @@ final class ShardDump implements Closeable {
         return valkey.isEmpty() ? "Redis " + server.info("redis_version") : "Valkey " + valkey;
     }
 
-    /** Writes the whole dump. Fails when the node is lost in the middle. */
-    void copyTo(OutputStream out, FullCopy.Arrivals arrivals) throws IOException, InterruptedException {
-        copy.copyTo(out, arrivals);
+    /** Returns the RDB. Reading it throws a {@link LostNodeException} if the connection is lost. */
+    InputStream open(FullCopy.Arrivals arrivals) throws IOException {
+        return copy.open(arrivals);
+    }
+
+    /** The memory use of the node, as an estimate of the size of its RDB. */
+    long usedMemory() {
+        return usedMemory;
     }
 
     ShardMap.Shard shard() {
         return shard;
-    }
-
-    /** Whether the shard had keys in other databases than 0 when this was prepared. */
-    boolean hasOtherDatabases() {
-        return otherDatabases;
     }
 
     /** What the manifest says of it. */

@@ -1,60 +1,51 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.backup.ArchiveTarget;
-import io.slotkeeper.cli.backup.Backup;
-import io.slotkeeper.cli.backup.BackupShelf;
-import io.slotkeeper.cli.backup.BackupTarget;
-import io.slotkeeper.cli.backup.DirectoryTarget;
-import io.slotkeeper.cli.backup.Manifest;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.config.ByteSizeConverter;
-import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.cli.output.Terminal;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Command;
+import java.nio.file.NotDirectoryException;
+import io.slotkeeper.cli.backup.BackupTarget;
+import io.slotkeeper.cli.backup.FolderTarget;
+import io.slotkeeper.cli.backup.Manifest;
+import io.slotkeeper.cli.backup.BackupContents;
+import io.slotkeeper.cli.backup.ArchiveTarget;
+import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.cli.storage.Storage;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.CommandFailure;
+import java.util.Map;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.config.ByteSizeConverter;
+import io.slotkeeper.cli.backup.BackupShelf;
+import java.time.Instant;
+import io.slotkeeper.cli.config.CountConverter;
+import java.io.IOException;
+import io.slotkeeper.cli.storage.Folder;
+import io.slotkeeper.cli.backup.Backup;
+import java.nio.file.FileAlreadyExistsException;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 
 /** {@code slotkeeper backup}. */
-@Command(
-        name = "backup",
-        description =
-                "Saves all keys and functions: a dump of every shard, all of the same moment, taken from a replica in"
-                        + " sync where there is one, and a manifest.")
+@Command(name = "backup", description = "Saves all keys, functions, and declared users and settings: one RDB for each shard, taken from a replica that is"
+        + " in sync if there is one, and a manifest. `backup verify` checks a backup.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
 
-    @Option(
-            names = "--to",
-            required = true,
-            paramLabel = "DIRECTORY",
-            description = "Where to: an empty directory, or one to be made; - for an archive on standard output.")
+    @Option(names = "--to", required = true, paramLabel = "LOCATION", description = "A new or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
     String to;
 
-    @Option(
-            names = "--keep",
-            paramLabel = "NUMBER",
-            converter = CountConverter.Backups.class,
-            description =
-                    "Make the backup in a directory of its own below DIRECTORY, named by the time, and delete all but so many"
-                            + " of the newest there, 1 to 10000.")
+    @Option(names = "--keep", paramLabel = "NUMBER", converter = CountConverter.Backups.class,
+            description = "Store the backup in a subfolder named after its time, then delete all but this many of the newest backups there, 1 to 10000.")
     Integer keep;
 
-    @Option(
-            names = "--throttle",
-            paramLabel = "BYTES",
-            defaultValue = "0",
-            converter = ByteSizeConverter.class,
-            description =
-                    "Bytes in a second from all nodes together, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--throttle", paramLabel = "BYTES", defaultValue = "0", converter = ByteSizeConverter.class,
+            description = "Bytes per second from all nodes together, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
     long throttle;
+
+    @Mixin
+    StorageFlags storageFlags;
 
     @Mixin
     RedisLoginOptions login;
@@ -62,31 +53,68 @@ public final class DataBackupCommand extends ClientCommand {
     @Mixin
     RedisTlsOptions tls;
 
+    private final Map<String, String> environment;
+
+    public DataBackupCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
-        if (keep != null && to.equals(PIPE)) {
-            throw new ParameterException(spec.commandLine(), "--keep needs a directory; leave it out with --to -.");
+        if (to.isBlank()) {
+            throw new ParameterException(spec.commandLine(), "--to is empty.");
         }
-        Path place = keep == null ? Path.of(to) : new BackupShelf(Path.of(to)).place(Instant.now());
+        if (keep != null && to.equals(PIPE)) {
+            throw new ParameterException(spec.commandLine(), "--keep needs a directory or a bucket; leave it out with --to -.");
+        }
         Backup backup = new Backup(client, tls.access(login), throttle, terminal::message);
-        try (BackupTarget target = target(place)) {
-            Manifest manifest = output.ask(terminal, () -> backup.run(target));
-            if (output.json() && !to.equals(PIPE)) {
-                terminal.line(manifest.json());
+        try (Storage storage = storageFlags.open(environment)) {
+            if (to.equals(PIPE)) {
+                save(backup, new ArchiveTarget(new FileOutputStream(FileDescriptor.out)), "standard output", terminal);
+            } else if (keep == null) {
+                Folder folder = storage.folder(to);
+                save(backup, FolderTarget.open(folder), folder.toString(), terminal);
+            } else {
+                saveAndPrune(backup, new BackupShelf(storage.folder(to)), terminal);
             }
-            terminal.message("Saved " + manifest.dumps().size() + " shards, " + Units.bytes(manifest.bytes())
-                    + (to.equals(PIPE) ? "." : ", in " + place + "."));
-            if (keep != null) {
-                terminal.message(new BackupShelf(Path.of(to)).keep(keep) + " backups are there now.");
-            }
+        } catch (NotDirectoryException | FileAlreadyExistsException e) {
+            throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file; name a directory.", e);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "Trouble with " + to + ": " + e.getMessage() + ".", e);
+            throw new CommandFailure(ExitCode.FAILED, "The backup cannot be written to " + to + ": " + StorageFlags.describe(e) + ".", e);
         }
     }
 
-    private BackupTarget target(Path place) {
-        return to.equals(PIPE)
-                ? new ArchiveTarget(new FileOutputStream(FileDescriptor.out))
-                : new DirectoryTarget(place);
+    private void saveAndPrune(Backup backup, BackupShelf shelf, Terminal terminal) throws IOException {
+        shelf.removeAbandoned();
+        Instant start = Instant.now();
+        Folder folder = shelf.place(start);
+        BackupContents contents = save(backup, FolderTarget.open(folder), folder.toString(), terminal);
+        if (!contents.incompleteDataWarnings().isEmpty()) {
+            terminal.message("No older backup was deleted, because this one may lack data.");
+            return;
+        }
+        try {
+            terminal.message(shelf.folder() + " now holds " + shelf.prune(start, keep) + " backups.");
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "The backup is complete, but older ones could not be deleted: " + StorageFlags.describe(e) + ".", e);
+        }
+    }
+
+    private BackupContents save(Backup backup, BackupTarget target, String location, Terminal terminal) throws IOException {
+        Backup.Result result;
+        try (target) {
+            result = output.ask(terminal, () -> backup.run(target));
+        }
+        Manifest manifest = result.manifest();
+        BackupContents contents = result.contents();
+        if (output.json() && !to.equals(PIPE)) {
+            terminal.line(manifest.withoutPasswordHashes().json());
+        }
+        contents.incompleteDataWarnings().forEach(terminal::message);
+        if (contents.otherDatabases() > 0) {
+            terminal.message("Warning: " + contents.otherDatabases() + " keys are in other databases than 0. They are saved, but `restore` cannot restore them.");
+        }
+        terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
+        return contents;
     }
 }

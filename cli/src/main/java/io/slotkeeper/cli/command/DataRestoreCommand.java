@@ -1,53 +1,66 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.backup.BackupSource;
-import io.slotkeeper.cli.backup.KeyPattern;
-import io.slotkeeper.cli.backup.Restore;
-import io.slotkeeper.cli.backup.RestoreResult;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
-import picocli.CommandLine.Command;
+import io.slotkeeper.cli.backup.Manifest;
+import io.slotkeeper.cli.node.NodeAccess;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Command;
+import io.slotkeeper.cli.node.ShardMap;
+import java.util.ArrayList;
+import io.slotkeeper.cli.backup.BackupSource;
+import java.util.Set;
+import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.CommandFailure;
+import java.util.Map;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.cli.output.Json;
+import java.util.stream.Collectors;
+import io.slotkeeper.cli.backup.RestoreResult;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Locale;
+import io.slotkeeper.cli.backup.Restore;
+import io.slotkeeper.cli.backup.RestoreOptions;
+import io.slotkeeper.cli.backup.RestoreOptions.Flag;
 
 /** {@code slotkeeper restore}. */
-@Command(
-        name = "restore",
-        description =
-                "Puts the keys and functions of a backup into an empty cluster of any number of shards, or chosen keys"
-                        + " into a running one. The backup is read through first; a damaged one changes nothing.")
+@Command(name = "restore", description = "Restores a backup into an empty cluster with any number of shards, or restores chosen keys into a running one."
+        + " It checks the whole backup before it changes anything.")
 public final class DataRestoreCommand extends ClientCommand {
-    @Parameters(
-            paramLabel = "BACKUP",
-            description =
-                    "The directory that `slotkeeper backup` made, or its archive; of several in one directory the newest. Or the dump.rdb of any server.")
-    Path backup;
+    @Mixin
+    BackupInput input;
 
-    @Option(
-            names = "--match",
-            paramLabel = "PATTERN",
-            description = "Only keys like this, as in SCAN, such as 'user:*'. The cluster may hold others.")
+    @Option(names = "--match", paramLabel = "PATTERN", description = "Restore only keys that match this pattern, as in SCAN, such as 'user:*'. The cluster may hold other keys.")
     String match;
 
-    @Option(
-            names = "--replace",
-            fallbackValue = "true",
-            description = "Replace keys that are there. Without it they stay as they are.")
+    @Option(names = "--shard", paramLabel = "SHARD", split = ",", description = "Restore only the slots that this shard owns; if it owns none, those that it owned in the backup. The cluster may hold other keys.")
+    List<String> shards = new ArrayList<>();
+
+    @Option(names = "--slots", paramLabel = "SLOTS", description = "Restore only these slots, such as 7,100-199. The cluster may hold other keys.")
+    String slots;
+
+    @Option(names = "--resume", fallbackValue = "true", description = "Continue an interrupted restore: add the keys, functions, users and settings that are missing.")
+    boolean resume;
+
+    @Option(names = "--replace", fallbackValue = "true", description = "Overwrite what already exists. By default it stays unchanged.")
     boolean replace;
 
-    @Option(
-            names = "--dry-run",
-            fallbackValue = "true",
-            description = "Only read the backup through, and say whether it would fit.")
+    @Option(names = "--skip-other-databases", fallbackValue = "true", description = "Leave out the keys of databases other than 0.")
+    boolean skipOtherDatabases;
+
+    @Option(names = "--skip-setting", paramLabel = "NAME", split = ",", description = "Do not restore this declared setting, such as maxmemory.")
+    List<String> skippedSettings = new ArrayList<>();
+
+    @Option(names = "--force", fallbackValue = "true",
+            description = "Restore although the checks object, for example to values that the servers cannot hold or to a maxmemory that evicts keys.")
+    boolean force;
+
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Run all checks and change nothing.")
     boolean dryRun;
 
     @Mixin
@@ -56,40 +69,77 @@ public final class DataRestoreCommand extends ClientCommand {
     @Mixin
     RedisTlsOptions tls;
 
+    private final Map<String, String> environment;
+
+    public DataRestoreCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
-        Restore restore = new Restore(
-                client, tls.access(login), Optional.ofNullable(match).map(KeyPattern::new), replace, terminal::message);
-        try (BackupSource source = BackupSource.open(backup)) {
-            tell(terminal, output.ask(terminal, () -> restore.run(source, dryRun)));
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, backup + " cannot be closed: " + e.getMessage() + ".", e);
+        Optional<SlotSet> listedSlots = Optional.ofNullable(slots).map(this::parseSlots);
+        Set<String> skipped = skippedSettings.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        NodeAccess access = tls.access(login);
+        input.read(environment, source -> report(terminal, source, output.ask(terminal, () -> {
+            Optional<SlotSet> chosenSlots = Stream.concat(listedSlots.stream(), shards.stream().map(id -> slotsOf(id.strip(), client, source, terminal)))
+                    .reduce(SlotSet::union);
+            RestoreOptions options = new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
+            return new Restore(client, access, options, terminal::message).run(source);
+        })));
+    }
+
+    private Set<Flag> flags() {
+        Map<Flag, Boolean> given = Map.of(Flag.REPLACE, replace, Flag.RESUME, resume, Flag.FORCE, force, Flag.SKIP_OTHER_DATABASES, skipOtherDatabases, Flag.DRY_RUN, dryRun);
+        return Stream.of(Flag.values()).filter(given::get).collect(Collectors.toSet());
+    }
+
+    /** After {@code reassign}, a lost shard owns no slots, and only the backup knows which ones it had. */
+    private SlotSet slotsOf(String id, CoordinatorClient client, BackupSource source, Terminal terminal) {
+        for (ShardMap.Shard shard : ShardMap.of(client).shards()) {
+            if (shard.id().equals(id)) {
+                terminal.message("Shard " + id + " owns the slots " + shard.slots() + ".");
+                return shard.slots();
+            }
+        }
+        for (Manifest.Dump dump : source.manifest().dumps()) {
+            if (dump.shard().equals(id)) {
+                terminal.message("Shard " + id + " owns no slots now. In the backup it owned " + dump.slots() + ".");
+                return SlotSet.parse(dump.slots());
+            }
+        }
+        throw new ParameterException(spec.commandLine(), "No shard '" + id + "' owns slots in the cluster or in the backup.");
+    }
+
+    private SlotSet parseSlots(String text) {
+        try {
+            SlotSet parsed = SlotSet.parse(text);
+            if (parsed.isEmpty()) {
+                throw new IllegalArgumentException("it is empty");
+            }
+            return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--slots needs slots and ranges such as 7,100-199: " + e.getMessage(), e);
         }
     }
 
-    private void tell(Terminal terminal, RestoreResult result) {
+    private void report(Terminal terminal, BackupSource source, RestoreResult result) {
+        String expired = result.expired() == 0 ? "" : "; " + result.expired() + " had expired";
         if (output.json()) {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("dryRun", dryRun);
             json.put("restored", result.restored());
             json.put("present", result.present());
             json.put("unreadable", result.unreadable());
+            json.put("expired", result.expired());
+            json.put("problems", result.problems());
             terminal.line(Json.write(json));
         } else if (dryRun) {
-            terminal.line("The backup is whole, and " + result.restored() + " keys would be restored.");
+            terminal.line(source + " is intact, and up to " + result.restored() + " keys would be restored" + expired + ".");
         } else {
-            terminal.line(result.restored() + " keys restored"
-                    + (result.present() == 0
-                            ? "."
-                            : "; " + result.present() + " were there already, and are as they were."));
+            terminal.line(result.restored() + " keys restored" + (result.present() == 0 ? "" : "; " + result.present() + " already existed and are unchanged") + expired + ".");
         }
-        if (result.unreadable() > 0) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    result.unreadable() + " keys were not restored, since the servers are too old for their values: "
-                            + String.join(", ", result.names())
-                            + (result.unreadable() > result.names().size() ? ", …" : "")
-                            + ". Use servers as new as those that were saved.");
+        if (!result.problems().isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "The restore " + (dryRun ? "would be" : "is") + " incomplete. " + String.join(" ", result.problems()));
         }
     }
 }

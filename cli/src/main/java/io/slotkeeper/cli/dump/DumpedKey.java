@@ -58,6 +58,11 @@ public final class DumpedKey {
         return size;
     }
 
+    /** Whether it is a hash of which some fields expire. */
+    public boolean hasFieldTtls() {
+        return features.contains(ValueFeature.FIELD_TTL);
+    }
+
     /** Whether only a server with the right module loads it: a module value, or key metadata that may not be ignored. */
     public boolean needsModule() {
         return type == ValueType.MODULE_2 || features.contains(ValueFeature.MANDATORY_KEY_METADATA);

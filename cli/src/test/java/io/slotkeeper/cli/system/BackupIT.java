@@ -106,7 +106,7 @@ class BackupIT {
         damaged[damaged.length / 2]++;
         Files.write(dump, damaged);
         assertThat(other.cli("restore", backup.toString()).err())
-                .contains("Nothing was restored: the dump s2 cannot be used");
+                .contains("Nothing was restored: the RDB s2 cannot be used");
         Files.write(dump, whole);
 
         String small = other.primary("s1");
@@ -118,7 +118,7 @@ class BackupIT {
         }
         Path manifest = backup.resolve("manifest.json");
         Path away = Files.move(manifest, backup.resolveSibling("manifest"));
-        assertThat(other.cli("restore", backup.toString()).err()).contains("holds no whole backup");
+        assertThat(other.cli("restore", backup.toString()).err()).contains("holds no complete backup");
         Files.move(away, manifest);
     }
 

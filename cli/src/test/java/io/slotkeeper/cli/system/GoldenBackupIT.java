@@ -60,7 +60,7 @@ class GoldenBackupIT {
 
     /**
      * Release 0.2.0 wrote the line breaks of a declared library as {@code ?} into the manifest. The library is intact in the
-     * RDB files, so this test checks that it is loaded but not that it is declared again.
+     * RDB files, and is declared from there.
      */
     @Test
     void restoresABackupOfRedis70WithFunctions() {
@@ -69,6 +69,7 @@ class GoldenBackupIT {
                 RedisProbe redis = cluster.probe(cluster.primary("s1"))) {
             restoreAndVerify(cluster, redis, "backup-redis-7.0");
             assertThat(redis.command("FCALL", "answer", "0")).isEqualTo(42L);
+ assertThat(cluster.rest().get("/v1/declared").at("/functions/0/code").asText()).startsWith("#!lua name=golden\n");
         }
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * <p>Data of unknown size does not fit. Replicas and spares that do not answer are exempt: a replica holds the data of its primary and does not
  * enforce {@code maxmemory}, and a spare holds none.
  */
-final class MemoryRules {
+public final class MemoryRules {
     private static final String LIMIT = "maxmemory";
     private static final String POLICY = "maxmemory-policy";
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,20})([kmg]?)(b?)");
@@ -144,7 +144,7 @@ final class MemoryRules {
     }
 
     /** Parses a size as redis.conf does: k, m and g are powers of 1000; kb, mb and gb are powers of 1024. */
-    static OptionalLong bytes(String value) {
+    public static OptionalLong bytes(String value) {
         Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return OptionalLong.empty();

@@ -1,0 +1,28 @@
+package io.slotkeeper.cli.backup;
+
+import java.util.List;
+import io.slotkeeper.cli.node.KeyText;
+import java.util.ArrayList;
+/** Counts keys and remembers the first few names for a message. Thread-safe. */
+final class KeySample {
+    private static final int MAX_NAMES = 5;
+
+    private final List<String> names = new ArrayList<>();
+    private long count;
+
+    synchronized void add(byte[] name) {
+        if (count++ < MAX_NAMES) {
+            names.add(KeyText.of(name));
+        }
+    }
+
+    synchronized long count() {
+        return count;
+    }
+
+    /** For example {@code 2 keys (a, b)}. */
+    @Override
+    public synchronized String toString() {
+        return count + (count == 1 ? " key (" : " keys (") + String.join(", ", names) + (count > names.size() ? ", ...)" : ")");
+    }
+}

@@ -1,0 +1,49 @@
+package io.slotkeeper.cli.backup;
+
+import java.util.Optional;
+import java.io.IOException;
+import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.cli.node.RefusedByNodeException;
+/**
+ * The key that identifies the backup of an unfinished full restore. It keeps a resumed restore from mixing two backups. A user who may not
+ * access the key restores without it.
+ */
+record RestoreMark(RestoreTarget target) {
+    private static final String KEY = TransferMark.RESTORE.key();
+
+    /** Returns the ID of the backup whose restore is unfinished. */
+    Optional<String> read() throws IOException {
+        return run("GET", KEY).filter(answer -> !answer.isAbsent()).map(Answer::text);
+    }
+
+    /** Counts the keys of the cluster, without this one. */
+    long otherKeys() throws IOException {
+        return target.keys() - (read().isPresent() ? 1 : 0);
+    }
+
+    void write(String backupId) throws IOException {
+        // Only if it can be removed later.
+        if (run("DEL", KEY).isPresent()) {
+            run("SET", KEY, backupId);
+        }
+    }
+
+    void remove() throws IOException {
+        run("DEL", KEY);
+    }
+
+    private Optional<Answer> run(String... command) throws IOException {
+        return target.patiently(() -> {
+            try (NodeLink link = NodeLink.open(target.owner(KeySlot.of(RespWriter.bytes(KEY))), target.access())) {
+                Answer answer = link.ask(command);
+                if (answer.isError() && !answer.code().equals("NOPERM")) {
+                    throw new RefusedByNodeException(link.node(), command[0], answer);
+                }
+                return Optional.of(answer).filter(reply -> !reply.isError());
+            }
+        });
+    }
+}

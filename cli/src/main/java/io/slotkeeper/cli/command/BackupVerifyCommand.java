@@ -1,0 +1,76 @@
+package io.slotkeeper.cli.command;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import io.slotkeeper.cli.output.Json;
+import java.util.concurrent.Callable;
+import java.util.LinkedHashMap;
+import io.slotkeeper.cli.backup.BackupContents;
+import io.slotkeeper.cli.backup.Manifest;
+import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.cli.backup.BackupSource;
+import java.util.List;
+import io.slotkeeper.cli.backup.Declarations;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.CommandFailure;
+import java.util.Map;
+import java.util.Objects;
+/** {@code slotkeeper backup verify}. */
+@Command(name = "backup verify", description = "Reads a backup or RDB files to the end and checks format, checksums and slot coverage. It needs no cluster.")
+public final class BackupVerifyCommand implements Callable<Integer> {
+    @Spec
+    CommandSpec spec;
+
+    @Mixin
+    StandardOptions standard;
+
+    @Mixin
+    OutputOptions output;
+
+    @Mixin
+    BackupInput input;
+
+    private final Map<String, String> environment;
+
+    public BackupVerifyCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() {
+        Terminal terminal = Terminal.of(spec);
+        input.read(environment, source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
+        return 0;
+    }
+
+    private void report(Terminal terminal, BackupSource source, BackupContents contents) {
+        List<String> aofBases = source.aofBaseWarnings(contents);
+        if (!aofBases.isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, aofBases.get(0) + ".");
+        }
+        contents.incompleteDataWarnings().forEach(terminal::message);
+        Manifest manifest = source.manifest();
+        Declarations declared = manifest.declarations();
+        if (output.json()) {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("location", source.toString());
+            json.put("begun", manifest.begun());
+            json.put("rdbs", manifest.dumps().size());
+            json.put("bytes", manifest.bytes());
+            json.put("keys", contents.keys());
+            json.put("expired", contents.expired());
+            json.put("otherDatabases", contents.otherDatabases());
+            json.put("libraries", contents.libraryCount());
+            json.put("users", declared.users().size());
+            json.put("settings", declared.settings().size());
+            terminal.line(Json.write(json));
+            return;
+        }
+        terminal.line(source + " is intact: " + contents.keys() + " keys in " + manifest.dumps().size() + " RDBs, " + Units.bytes(manifest.bytes())
+                + (Objects.toString(manifest.begun(), "").isEmpty() ? "." : ", taken at " + manifest.begun() + "."));
+        terminal.line("It also holds " + contents.expired() + " expired keys, " + contents.otherDatabases() + " keys in databases other than 0, "
+                + contents.libraryCount() + " function libraries, " + declared.users().size() + " users and " + declared.settings().size() + " settings.");
+    }
+}
