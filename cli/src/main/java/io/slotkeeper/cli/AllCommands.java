@@ -1,11 +1,11 @@
 package io.slotkeeper.cli;
 
-import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
 import io.slotkeeper.cli.command.AdoptCommand;
 import io.slotkeeper.cli.command.BackupCommand;
+import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.command.CertsCommand;
 import io.slotkeeper.cli.command.CoordinatorAddCommand;
 import io.slotkeeper.cli.command.CoordinatorListCommand;
@@ -104,7 +104,7 @@ final class AllCommands {
                 new Entry(FunctionsRemoveCommand.class, FunctionsRemoveCommand::new),
                 new Entry(DrillCommand.class, DrillCommand::new),
                 new Entry(DataBackupCommand.class, () -> new DataBackupCommand(environment)),
-new Entry(BackupVerifyCommand.class, () -> new BackupVerifyCommand(environment)),
+                new Entry(BackupVerifyCommand.class, () -> new BackupVerifyCommand(environment)),
                 new Entry(DataRestoreCommand.class, () -> new DataRestoreCommand(environment)),
                 new Entry(ImportCommand.class, ImportCommand::new),
                 new Entry(CertsCommand.class, CertsCommand::new),

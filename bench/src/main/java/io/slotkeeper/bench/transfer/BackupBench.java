@@ -1,13 +1,5 @@
 package io.slotkeeper.bench.transfer;
 
-import java.io.InputStream;
-import java.util.Map;
-import io.slotkeeper.cli.storage.StorageOptions;
-import io.slotkeeper.cli.storage.Storage;
-import io.slotkeeper.cli.storage.LocalFolder;
-import io.slotkeeper.cli.backup.RestoreOptions;
-import io.slotkeeper.cli.backup.BackupOpener;
-import io.slotkeeper.cli.backup.FolderTarget;
 import io.slotkeeper.bench.BenchSession;
 import io.slotkeeper.bench.cluster.BenchDirectory;
 import io.slotkeeper.bench.cluster.BenchFailure;
@@ -17,24 +9,30 @@ import io.slotkeeper.bench.data.DataPrint;
 import io.slotkeeper.bench.data.DataSet;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.cli.backup.Backup;
-import io.slotkeeper.cli.backup.BackupSource;
-
+import io.slotkeeper.cli.backup.BackupOpener;
+import io.slotkeeper.cli.backup.FolderTarget;
 import io.slotkeeper.cli.backup.Restore;
+import io.slotkeeper.cli.backup.RestoreOptions;
 import io.slotkeeper.cli.backup.RestoreResult;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.cli.storage.LocalFolder;
+import io.slotkeeper.cli.storage.Storage;
+import io.slotkeeper.cli.storage.StorageOptions;
 import io.slotkeeper.testkit.ClusterView;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.ProcessReaper;
 import io.slotkeeper.testkit.check.CheckingClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -101,8 +99,11 @@ public final class BackupBench {
             List<Variant> variants = new ArrayList<>();
             progress.accept("slotkeeper backup");
             long from = System.nanoTime();
-            try (FolderTarget target = FolderTarget.open(new LocalFolder(backup))) { new Backup(cluster.client(), OPEN, 0, progress).run(target); } catch (IOException e) {
- throw new BenchFailure("The backup cannot be written: " + e.getMessage(), e); }
+            try (FolderTarget target = FolderTarget.open(new LocalFolder(backup))) {
+                new Backup(cluster.client(), OPEN, 0, progress).run(target);
+            } catch (IOException e) {
+                throw new BenchFailure("The backup cannot be written: " + e.getMessage(), e);
+            }
             long to = System.nanoTime();
             variants.add(new Variant(
                     "slotkeeper backup", (to - from) / 1e9, keys, idle, distribution(client.latencies(from, to)), 0));
@@ -165,8 +166,10 @@ public final class BackupBench {
     private TransferReport restore(ProcessesContender cluster, Path backup, List<Variant> saved) {
         long from = System.nanoTime();
         RestoreResult result;
-        try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty())); BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), backup)) {
- result = new Restore(cluster.client(), OPEN, RestoreOptions.FULL, progress).run(opener.open(List.of(backup.toString())));
+        try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty()));
+                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), backup)) {
+            result = new Restore(cluster.client(), OPEN, RestoreOptions.FULL, progress)
+                    .run(opener.open(List.of(backup.toString())));
         } catch (IOException e) {
             throw new BenchFailure("The backup cannot be read: " + e.getMessage(), e);
         }

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.backup;
 
 import io.slotkeeper.cli.dump.DumpedKey;
+import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.resp.RespWriter;
 import java.io.IOException;
 import java.util.function.Predicate;
-import io.slotkeeper.core.resp.Answer;
-import io.slotkeeper.cli.node.ShardNode;
-import io.slotkeeper.core.resp.RespWriter;
+
 /**
  * Asks the cluster which keys of a backup it lacks. A key counts as absent only if its primary says so, which makes the result a lower
  * bound during a failover or migration, or without the right to run {@code EXISTS}.
@@ -18,7 +19,8 @@ final class AbsentKeys {
 
     private AbsentKeys() {}
 
-    static AbsentKeys find(RestoreInput input, RestoreTarget target, Predicate<DumpedKey> relevant) throws IOException, InterruptedException {
+    static AbsentKeys find(RestoreInput input, RestoreTarget target, Predicate<DumpedKey> relevant)
+            throws IOException, InterruptedException {
         AbsentKeys absent = new AbsentKeys();
         input.read(() -> absent.new Probe(target, relevant), false);
         return absent;

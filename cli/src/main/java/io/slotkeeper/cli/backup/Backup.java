@@ -1,18 +1,18 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Optional;
-import io.slotkeeper.cli.dump.DumpFormatException;
-import java.io.InputStream;
 import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.dump.DumpFormatException;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -119,13 +119,21 @@ public final class Backup {
             requireSameOwners(map);
             listener.accept(
                     "All " + started.size() + " shards have begun, at version " + map.version() + " of the slot map.");
-            List<SavedRdb> saved = crew.all(started.stream().<Callable<SavedRdb>>map(dump -> () -> copy(dump, map, open, target))
+            List<SavedRdb> saved = crew.all(started.stream()
+                    .<Callable<SavedRdb>>map(dump -> () -> copy(dump, map, open, target))
                     .toList());
             Declarations declared = Declarations.of(client, map.shards().get(0).primary(), access, listener);
-            Manifest manifest =
-                    new Manifest(Manifest.FORMAT, map.version(), text(begun), text(Instant.now()), saved.stream().map(SavedRdb::entry).toList(), declared);
+            Manifest manifest = new Manifest(
+                    Manifest.FORMAT,
+                    map.version(),
+                    text(begun),
+                    text(Instant.now()),
+                    saved.stream().map(SavedRdb::entry).toList(),
+                    declared);
             target.finish(manifest);
-            return new Result(manifest, new BackupContents(saved.stream().map(SavedRdb::contents).toList()));
+            return new Result(
+                    manifest,
+                    new BackupContents(saved.stream().map(SavedRdb::contents).toList()));
         } finally {
             open.forEach(ShardDump::close);
         }
@@ -205,18 +213,21 @@ public final class Backup {
 
     private SavedRdb save(ShardDump dump, int shardCount, BackupTarget target) throws IOException {
         String shard = dump.shard().id();
-        try (dump; BackupTarget.Rdb file = target.begin(shard, shardCount, dump.usedMemory())) {
+        try (dump;
+                BackupTarget.Rdb file = target.begin(shard, shardCount, dump.usedMemory())) {
             InputStream rdb = dump.open(count -> {
                 arrived.addAndGet(count);
                 throttle.pass(count);
             });
             Selection owned = new Selection(dump.shard().slots(), Optional.empty());
-            Inspection contents = Inspection.of(rdb, file, owned, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
+            Inspection contents =
+                    Inspection.of(rdb, file, owned, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
             List<String> files = file.commit();
             whole.incrementAndGet();
             return new SavedRdb(dump.describe(files, contents.bytes(), contents.sha256()), contents);
         } catch (DumpFormatException e) {
-            throw new IOException("`restore` could not read the RDB of shard " + shard + " from " + dump + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "`restore` could not read the RDB of shard " + shard + " from " + dump + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.slotkeeper.cli.backup;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import java.security.MessageDigest;
+
 /** The totals of all RDBs of a backup. */
 public final class BackupContents {
     private final List<Inspection> rdbs;
@@ -43,13 +44,20 @@ public final class BackupContents {
 
     /** One warning for each import or restore that was unfinished when the backup was taken. */
     public List<String> incompleteDataWarnings() {
-        return rdbs.stream().flatMap(rdb -> rdb.marks().stream()).distinct().map(TransferMark::warning).toList();
+        return rdbs.stream()
+                .flatMap(rdb -> rdb.marks().stream())
+                .distinct()
+                .map(TransferMark::warning)
+                .toList();
     }
 
     /** Identifies the data, regardless of where it is stored. */
     String id() {
         MessageDigest digest = MeasuredInput.sha256Digest();
-        rdbs.stream().map(Inspection::sha256).sorted().forEach(hash -> digest.update(hash.getBytes(StandardCharsets.US_ASCII)));
+        rdbs.stream()
+                .map(Inspection::sha256)
+                .sorted()
+                .forEach(hash -> digest.update(hash.getBytes(StandardCharsets.US_ASCII)));
         return HexFormat.of().formatHex(digest.digest());
     }
 }

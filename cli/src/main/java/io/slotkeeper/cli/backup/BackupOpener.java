@@ -1,28 +1,29 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.zip.ZipException;
-import java.nio.file.ProviderNotFoundException;
-import java.nio.file.FileSystems;
-import java.nio.file.FileSystem;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.io.InputStream;
-import java.util.Deque;
-import java.util.Map;
-import java.nio.file.Files;
 import io.slotkeeper.cli.CommandFailure;
-import java.nio.file.NoSuchFileException;
-import java.util.Optional;
-import io.slotkeeper.cli.storage.Folder;
-import java.util.stream.Collectors;
-import java.util.ArrayDeque;
-import io.slotkeeper.cli.storage.LocalFolder;
-import java.io.IOException;
-import io.slotkeeper.cli.storage.Storage;
 import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.storage.Folder;
+import io.slotkeeper.cli.storage.LocalFolder;
+import io.slotkeeper.cli.storage.Storage;
 import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+
 /**
  * Opens what users name as a backup: a folder, the newest backup of a series, an archive, a pipe, or RDB files. The result is valid until
  * this is closed.
@@ -54,17 +55,24 @@ public final class BackupOpener implements Closeable {
             String label = location.equals(STANDARD_INPUT) ? "standard input" : location;
             Optional<Storage.StoredFile> file = file(location);
             if (file.isPresent() && FileKind.of(file.get()) == FileKind.RDB) {
-                rdbs.put(Manifest.Dump.ofFile(label, file.get().name(), file.get().bytes()), file.get().folder());
+                rdbs.put(
+                        Manifest.Dump.ofFile(
+                                label, file.get().name(), file.get().bytes()),
+                        file.get().folder());
                 continue;
             }
             BackupSource backup = file.isPresent() ? openArchive(file.get(), label) : openFolder(location);
             if (locations.size() > 1) {
-                throw new CommandFailure(ExitCode.USAGE, label + " is a backup. Name one backup, or any number of RDB files.");
+                throw new CommandFailure(
+                        ExitCode.USAGE, label + " is a backup. Name one backup, or any number of RDB files.");
             }
             return backup;
         }
         List<Manifest.Dump> dumps = List.copyOf(rdbs.keySet());
-        return new BackupSource(dumps.stream().map(Manifest.Dump::shard).collect(Collectors.joining(", ")), Manifest.ofRdbs(dumps), rdbs::get);
+        return new BackupSource(
+                dumps.stream().map(Manifest.Dump::shard).collect(Collectors.joining(", ")),
+                Manifest.ofRdbs(dumps),
+                rdbs::get);
     }
 
     private Optional<Storage.StoredFile> file(String location) throws IOException {
@@ -94,7 +102,10 @@ public final class BackupOpener implements Closeable {
             }
             return copy;
         } catch (IOException e) {
-            throw new IOException("the input could not be copied to " + bufferDirectory + " (--buffer chooses another directory): " + e, e);
+            throw new IOException(
+                    "the input could not be copied to " + bufferDirectory + " (--buffer chooses another directory): "
+                            + e,
+                    e);
         }
     }
 
@@ -102,7 +113,9 @@ public final class BackupOpener implements Closeable {
         switch (FileKind.of(file)) {
             case AOF -> throw aof(label);
             case COMPRESSED -> throw failure(label + " is compressed. Decompress it into `slotkeeper restore -`.");
-            case RDB, OTHER -> throw failure(label + (file.bytes() == 0 ? " is empty." : " is neither an RDB file nor a backup archive."));
+            case RDB, OTHER ->
+                throw failure(
+                        label + (file.bytes() == 0 ? " is empty." : " is neither an RDB file nor a backup archive."));
             case ZIP -> {}
         }
         try {
@@ -133,7 +146,9 @@ public final class BackupOpener implements Closeable {
             return openBackup(folder, location);
         }
         Optional<Folder> newest = new BackupShelf(folder).newest();
-        if (newest.isEmpty() && (listing.folders().contains("appendonlydir") || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {
+        if (newest.isEmpty()
+                && (listing.folders().contains("appendonlydir")
+                        || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {
             throw aof(location);
         }
         return openBackup(newest.orElse(folder), newest.map(Folder::toString).orElse(location));
@@ -145,18 +160,22 @@ public final class BackupOpener implements Closeable {
             json = in.readAllBytes();
         } catch (NoSuchFileException e) {
             throw new CommandFailure(
-                    ExitCode.FAILED, label + " holds no complete backup: it has no " + Manifest.NAME + ". Use an earlier backup, or name the RDB files.", e);
+                    ExitCode.FAILED,
+                    label + " holds no complete backup: it has no " + Manifest.NAME
+                            + ". Use an earlier backup, or name the RDB files.",
+                    e);
         }
         try {
             Manifest manifest = Manifest.parse(json);
             if (manifest.format() != Manifest.FORMAT || manifest.dumps() == null) {
-                throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format " + Manifest.FORMAT
-                        + ". Restore it with the release that wrote it, or a later one.");
+                throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format "
+                        + Manifest.FORMAT + ". Restore it with the release that wrote it, or a later one.");
             }
             manifest.requireConsistent();
             return new BackupSource(label, manifest, dump -> folder);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The manifest of " + label + " is damaged: " + e.getMessage() + ".", e);
+            throw new CommandFailure(
+                    ExitCode.FAILED, "The manifest of " + label + " is damaged: " + e.getMessage() + ".", e);
         }
     }
 

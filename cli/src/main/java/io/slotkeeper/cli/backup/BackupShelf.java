@@ -1,18 +1,20 @@
 package io.slotkeeper.cli.backup;
 
-import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import io.slotkeeper.cli.storage.Folder;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.time.Instant;
+import java.util.regex.Pattern;
+
 /** A folder with a series of backups, each in a subfolder that is named after its start time. Other contents are left alone. */
 public record BackupShelf(Folder folder) {
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter NAME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern NAME_FORMAT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ");
 
     private enum State {
@@ -75,7 +77,10 @@ public record BackupShelf(Folder folder) {
     }
 
     private List<String> namesNewestFirst() throws IOException {
-        return folder.list().folders().stream().filter(NAME_FORMAT.asMatchPredicate()).sorted(Comparator.reverseOrder()).toList();
+        return folder.list().folders().stream()
+                .filter(NAME_FORMAT.asMatchPredicate())
+                .sorted(Comparator.reverseOrder())
+                .toList();
     }
 
     private State state(String name) throws IOException {
@@ -87,11 +92,12 @@ public record BackupShelf(Folder folder) {
         if (!files.contains(FolderTarget.UNFINISHED)) {
             return State.REMAINS;
         }
-        State state = switch (backup.claimState(FolderTarget.UNFINISHED)) {
-            case HELD -> State.RUNNING;
-            case ABANDONED -> State.ABANDONED;
-            case UNKNOWN -> State.UNFINISHED;
-        };
+        State state =
+                switch (backup.claimState(FolderTarget.UNFINISHED)) {
+                    case HELD -> State.RUNNING;
+                    case ABANDONED -> State.ABANDONED;
+                    case UNKNOWN -> State.UNFINISHED;
+                };
         // The backup may have completed and released its claim since the listing.
         return backup.list().files().containsKey(Manifest.NAME) ? State.COMPLETE : state;
     }

@@ -1,18 +1,20 @@
 package io.slotkeeper.cli.backup;
 
 import io.slotkeeper.cli.dump.AofException;
-import java.io.OutputStream;
-import java.util.function.Function;
-import java.util.concurrent.Callable;
-import java.io.InputStream;
-import java.util.List;
 import io.slotkeeper.cli.storage.Folder;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+
 /** An opened backup, or a set of RDB files. {@link BackupOpener} creates it. Several threads may read it at once. */
 public final class BackupSource {
-    static final String AOF_ADVICE = "`restore` does not replay AOFs. Start a server on a copy of the AOF, then run `slotkeeper import` against that"
-            + " server, or restore the file that `redis-cli --rdb` fetches from it";
+    static final String AOF_ADVICE =
+            "`restore` does not replay AOFs. Start a server on a copy of the AOF, then run `slotkeeper import` against that"
+                    + " server, or restore the file that `redis-cli --rdb` fetches from it";
 
     private final String location;
     private final Manifest manifest;
@@ -34,9 +36,11 @@ public final class BackupSource {
     }
 
     /** Parses an RDB and compares it with the manifest. */
-    Inspection inspect(Manifest.Dump dump, Selection selection, long nowMillis, Inspection.KeyVisitor visitor) throws IOException {
+    Inspection inspect(Manifest.Dump dump, Selection selection, long nowMillis, Inspection.KeyVisitor visitor)
+            throws IOException {
         try (InputStream in = open(dump)) {
-            Inspection found = Inspection.of(in, OutputStream.nullOutputStream(), selection.within(dump), nowMillis, visitor);
+            Inspection found =
+                    Inspection.of(in, OutputStream.nullOutputStream(), selection.within(dump), nowMillis, visitor);
             if (!dump.sha256().isEmpty() && !found.sha256().equals(dump.sha256())) {
                 throw new IOException("its SHA-256 differs from the one in the manifest");
             }
@@ -44,14 +48,16 @@ public final class BackupSource {
         } catch (RestoreFailure e) {
             throw e;
         } catch (AofException e) {
-            throw new IOException(dump.shard() + " is an append-only file (AOF) with an RDB preamble. " + AOF_ADVICE, e);
+            throw new IOException(
+                    dump.shard() + " is an append-only file (AOF) with an RDB preamble. " + AOF_ADVICE, e);
         } catch (IOException e) {
             throw new IOException("the RDB " + dump.shard() + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Parses all RDBs in parallel. The visitor is called from several threads. */
-    BackupContents inspect(Crew crew, Selection selection, long nowMillis, Inspection.KeyVisitor visitor) throws IOException, InterruptedException {
+    BackupContents inspect(Crew crew, Selection selection, long nowMillis, Inspection.KeyVisitor visitor)
+            throws IOException, InterruptedException {
         return new BackupContents(crew.all(manifest.dumps().stream()
                 .<Callable<Inspection>>map(dump -> () -> inspect(dump, selection, nowMillis, visitor))
                 .toList()));
@@ -76,7 +82,9 @@ public final class BackupSource {
             String name = dump.shard();
             // A single-file AOF with nothing behind its preamble is complete.
             if (name.endsWith(".base.rdb") || (contents.rdbs().get(i).isAofBase() && !name.endsWith(".aof"))) {
-                warnings.add(name + " is only the base of an append-only file (AOF), and lacks all writes since the last rewrite. " + AOF_ADVICE);
+                warnings.add(name
+                        + " is only the base of an append-only file (AOF), and lacks all writes since the last rewrite. "
+                        + AOF_ADVICE);
             }
         }
         return warnings;

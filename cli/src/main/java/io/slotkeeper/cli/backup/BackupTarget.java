@@ -1,9 +1,10 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.List;
-import java.io.OutputStream;
-import java.io.IOException;
 import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+
 /** Where a backup is written. Each shard's RDB is written by its own thread, all at the same time. */
 public interface BackupTarget extends Closeable {
     /** One RDB that is being written. Closing it without {@link #commit} abandons it. */

@@ -1,20 +1,21 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.core.declare.AclRules;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import io.slotkeeper.cli.output.Json;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.HashMap;
-import java.util.function.Consumer;
-import io.slotkeeper.cli.client.ProblemException;
 import io.slotkeeper.cli.CommandFailure;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.client.ProblemException;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.core.declare.AclRules;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Declares the users, settings and functions of a backup in a cluster. */
 record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -103,7 +104,8 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
 
     /** Rules that mention no password would keep the passwords of an existing user of that name. */
     private static String completeRules(String saved) {
-        boolean setsPasswords = Stream.of(saved.split(" ")).anyMatch(word -> word.startsWith("#") || word.equals("nopass"));
+        boolean setsPasswords =
+                Stream.of(saved.split(" ")).anyMatch(word -> word.startsWith("#") || word.equals("nopass"));
         return (setsPasswords ? "" : "reset ") + AclRules.portable(saved);
     }
 

@@ -1,22 +1,23 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.core.declare.MemoryRules;
-import java.util.TreeMap;
-import io.slotkeeper.cli.node.NodeLink;
-import io.slotkeeper.cli.node.NodeAccess;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.node.ShardNode;
-import java.util.Set;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.util.function.Consumer;
-import io.slotkeeper.core.resp.Answer;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.node.NodeLink;
+import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.core.declare.MemoryRules;
+import io.slotkeeper.core.resp.Answer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+
 /**
  * The users, settings and functions that are declared for all nodes, as the manifest stores them.
  *
@@ -40,7 +41,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     /**
      * Reads the declarations of a cluster. Coordinators never reveal password hashes, so the users come from a node.
      */
-    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener) throws IOException {
+    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener)
+            throws IOException {
         Declarations declared = parse(client.get(PATH));
         if (declared.users.isEmpty()) {
             return declared;
@@ -56,8 +58,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
             }
             Set<String> missing = minus(declared.users, users.keySet()).keySet();
             if (!missing.isEmpty()) {
-                listener.accept("Warning: the declared users " + String.join(", ", missing) + " are not saved, because " + node
-                        + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
+                listener.accept("Warning: the declared users " + String.join(", ", missing) + " are not saved, because "
+                        + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
             }
         }
         return new Declarations(users, declared.settings, declared.functions);
@@ -66,18 +68,24 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     /** Parses the response of {@value #PATH}. The text is kept exactly, including the line breaks of libraries. */
     static Declarations parse(String response) {
         JsonNode declared = Json.parse(response);
-        return new Declarations(values(declared.path("users"), "rules"), values(declared.path("settings"), "value"), values(declared.path("functions"), "code"));
+        return new Declarations(
+                values(declared.path("users"), "rules"),
+                values(declared.path("settings"), "value"),
+                values(declared.path("functions"), "code"));
     }
 
     private static Map<String, String> values(JsonNode list, String field) {
         Map<String, String> values = new TreeMap<>();
-        Json.elements(list).forEach(each -> values.put(each.path("name").asText(), each.path(field).asText()));
+        Json.elements(list)
+                .forEach(each ->
+                        values.put(each.path("name").asText(), each.path(field).asText()));
         return values;
     }
 
     Declarations withoutPasswordHashes() {
         Map<String, String> redacted = new TreeMap<>(users);
-        redacted.replaceAll((name, rules) -> PASSWORD_HASH.matcher(rules).replaceAll("").strip());
+        redacted.replaceAll(
+                (name, rules) -> PASSWORD_HASH.matcher(rules).replaceAll("").strip());
         return new Declarations(redacted, settings, functions);
     }
 
@@ -87,7 +95,10 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
 
     /** Leaves out every name that the other has. */
     Declarations minus(Declarations other) {
-        return new Declarations(minus(users, other.users.keySet()), minus(settings, other.settings.keySet()), minus(functions, other.functions.keySet()));
+        return new Declarations(
+                minus(users, other.users.keySet()),
+                minus(settings, other.settings.keySet()),
+                minus(functions, other.functions.keySet()));
     }
 
     private static Map<String, String> minus(Map<String, String> values, Set<String> names) {
@@ -99,12 +110,17 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     /** Release 0.2.0 wrote the line breaks of libraries into the manifest as {@code ?}. The RDBs have the intact code. */
     Declarations repairedFrom(List<byte[]> libraries) {
         Map<String, String> repaired = new TreeMap<>(functions);
-        LibraryLoader.named(libraries).forEach((name, raw) -> repaired.computeIfPresent(
-                name, (same, code) -> code.contains("\n") ? code : new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+        LibraryLoader.named(libraries)
+                .forEach((name, raw) -> repaired.computeIfPresent(
+                        name,
+                        (same, code) -> code.contains("\n")
+                                ? code
+                                : new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
         return new Declarations(users, settings, repaired);
     }
 
     /** The declared {@code maxmemory} in bytes; 0 for none. */
-    long maxmemory() { return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
+    long maxmemory() {
+        return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
     }
 }

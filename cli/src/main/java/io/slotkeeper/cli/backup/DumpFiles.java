@@ -1,12 +1,13 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.List;
 import io.slotkeeper.cli.storage.Folder;
-import java.util.ArrayDeque;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Deque;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
 /** Concatenates files, and opens each only when it is needed. */
 final class DumpFiles extends InputStream {
     private final Folder folder;

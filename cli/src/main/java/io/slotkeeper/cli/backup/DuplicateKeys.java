@@ -2,10 +2,11 @@ package io.slotkeeper.cli.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.util.stream.LongStream;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 /**
  * Counts keys that occur in more than one RDB file, as they do when a primary's and a replica's file are both named. Files that share no
  * slot are not read again. It compares 64-bit hashes of the names, for a limited number of keys at a time.
@@ -37,7 +38,8 @@ final class DuplicateKeys {
         return shared;
     }
 
-    private static long count(RestoreInput input, Selection selection, long nowMillis) throws IOException, InterruptedException {
+    private static long count(RestoreInput input, Selection selection, long nowMillis)
+            throws IOException, InterruptedException {
         LongStream.Builder hashes = LongStream.builder();
         MessageDigest digest = MeasuredInput.sha256Digest();
         input.source().inspect(input.crew(), selection, nowMillis, key -> {
@@ -46,6 +48,8 @@ final class DuplicateKeys {
             }
         });
         long[] sorted = hashes.build().sorted().toArray();
-        return IntStream.range(1, sorted.length).filter(i -> sorted[i] == sorted[i - 1]).count();
+        return IntStream.range(1, sorted.length)
+                .filter(i -> sorted[i] == sorted[i - 1])
+                .count();
     }
 }

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.backup;
 
+import io.slotkeeper.cli.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import java.io.IOException;
-import io.slotkeeper.cli.storage.Storage;
-import java.io.InputStream;
 import java.util.stream.Stream;
+
 /** What a file is, judging by its first bytes. */
 enum FileKind {
     RDB("(REDIS[0-9]{4}|VALKEY[0-9]{3}).*"),
@@ -27,7 +28,10 @@ enum FileKind {
     static FileKind of(Storage.StoredFile file) throws IOException {
         try (InputStream in = file.open()) {
             String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
-            return Stream.of(values()).filter(kind -> kind.head.matcher(head).matches()).findFirst().orElse(OTHER);
+            return Stream.of(values())
+                    .filter(kind -> kind.head.matcher(head).matches())
+                    .findFirst()
+                    .orElse(OTHER);
         }
     }
 }

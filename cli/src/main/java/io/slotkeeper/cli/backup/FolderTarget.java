@@ -1,14 +1,15 @@
 package io.slotkeeper.cli.backup;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
 import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.storage.Folder;
 import java.io.IOException;
-import io.slotkeeper.cli.ExitCode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** A directory or S3 prefix with one RDB file per shard and the manifest. The files of an unfinished earlier backup are replaced. */
 public final class FolderTarget implements BackupTarget {
     /** The marker file that exists until the manifest is written. */
@@ -48,7 +49,10 @@ public final class FolderTarget implements BackupTarget {
     }
 
     private static CommandFailure refused(Folder folder, String contents) {
-        return new CommandFailure(ExitCode.USAGE, folder + " holds " + contents + ". Name a new or empty location, or add --keep to store several backups there.");
+        return new CommandFailure(
+                ExitCode.USAGE,
+                folder + " holds " + contents
+                        + ". Name a new or empty location, or add --keep to store several backups there.");
     }
 
     private void deleteRdbs() throws IOException {
@@ -90,7 +94,8 @@ public final class FolderTarget implements BackupTarget {
         for (Manifest.Dump dump : manifest.dumps()) {
             long size = stored.getOrDefault(dump.shard() + SUFFIX, 0L);
             if (size != dump.bytes()) {
-                throw new IOException(folder + " holds " + size + " of the " + dump.bytes() + " bytes of shard " + dump.shard());
+                throw new IOException(
+                        folder + " holds " + size + " of the " + dump.bytes() + " bytes of shard " + dump.shard());
             }
         }
         claim.requireHeld();

@@ -1,12 +1,11 @@
 package io.slotkeeper.cli.backup;
 
-import java.io.InputStream;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /** All that a node holds, as it gives it to a new replica: the dump of one moment, with that moment's place in the replication stream. */
 public final class FullCopy {

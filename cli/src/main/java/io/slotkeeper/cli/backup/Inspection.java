@@ -1,16 +1,17 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.List;
-import io.slotkeeper.core.slot.SlotSet;
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.util.Optional;
-import java.util.EnumSet;
-import java.io.IOException;
 import io.slotkeeper.cli.dump.DumpReader;
-import java.util.Set;
-import java.util.BitSet;
 import io.slotkeeper.cli.dump.DumpedKey;
+import io.slotkeeper.core.slot.SlotSet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 /** What an RDB contains. Backup, verification and restore all parse an RDB with this class, so they agree on what is readable. */
 final class Inspection {
     /** Receives the keys that are selected and have not expired. They carry no payload. */
@@ -40,7 +41,8 @@ final class Inspection {
      * @param nowMillis keys that expire before this time count as expired
      * @throws DumpFormatException if the RDB is damaged or uses an unknown format
      */
-    static Inspection of(InputStream rdb, OutputStream copy, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
+    static Inspection of(InputStream rdb, OutputStream copy, Selection selection, long nowMillis, KeyVisitor visitor)
+            throws IOException {
         Inspection found = new Inspection();
         MeasuredInput measured = new MeasuredInput(rdb, copy);
         DumpReader reader = new DumpReader(measured, false);

@@ -1,8 +1,9 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.List;
 import io.slotkeeper.cli.node.KeyText;
 import java.util.ArrayList;
+import java.util.List;
+
 /** Counts keys and remembers the first few names for a message. Thread-safe. */
 final class KeySample {
     private static final int MAX_NAMES = 5;
@@ -23,6 +24,9 @@ final class KeySample {
     /** For example {@code 2 keys (a, b)}. */
     @Override
     public synchronized String toString() {
-        return count + (count == 1 ? " key (" : " keys (") + String.join(", ", names) + (count > names.size() ? ", ...)" : ")");
+        return count
+                + (count == 1 ? " key (" : " keys (")
+                + String.join(", ", names)
+                + (count > names.size() ? ", ...)" : ")");
     }
 }

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.slotkeeper.cli.dump.DumpedKey;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+
 /** Adds up what the selected keys need from the cluster. Thread-safe. */
 final class KeyTally implements Inspection.KeyVisitor {
     /** A key with a longer TTL is expected to outlast the restore. */
@@ -34,7 +35,8 @@ final class KeyTally implements Inspection.KeyVisitor {
         if (key.needsModule()) {
             needsModules = true;
         }
-        target.dialect().obstacle(key).ifPresent(reason -> sample(obstacles, reason).add(key.name()));
+        target.dialect().obstacle(key).ifPresent(reason -> sample(obstacles, reason)
+                .add(key.name()));
         target.dialect().loss(key).ifPresent(what -> sample(losses, what).add(key.name()));
     }
 
@@ -61,11 +63,15 @@ final class KeyTally implements Inspection.KeyVisitor {
 
     /** One sentence for each kind of value that the servers cannot hold. */
     List<String> obstacles() {
-        return obstacles.entrySet().stream().map(each -> "The servers cannot hold " + each.getValue() + ": " + each.getKey() + ".").toList();
+        return obstacles.entrySet().stream()
+                .map(each -> "The servers cannot hold " + each.getValue() + ": " + each.getKey() + ".")
+                .toList();
     }
 
     /** One sentence for each kind of state that is dropped when values are converted for the servers. */
     List<String> losses() {
-        return losses.entrySet().stream().map(each -> "Warning: the servers cannot keep " + each.getKey() + " for " + each.getValue() + ".").toList();
+        return losses.entrySet().stream()
+                .map(each -> "Warning: the servers cannot keep " + each.getKey() + " for " + each.getValue() + ".")
+                .toList();
     }
 }

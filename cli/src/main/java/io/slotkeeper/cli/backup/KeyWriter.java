@@ -4,7 +4,6 @@ import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -21,13 +21,13 @@ import java.util.Map;
 public final class KeyedPipeline<T> implements Closeable {
     private static final int COMMANDS_ON_THE_WAY = 1000;
     private static final long BYTES_ON_THE_WAY = 4 << 20;
- /** For all nodes together. */
- private static final long TOTAL_BYTES_ON_THE_WAY = 16 << 20;
+    /** For all nodes together. */
+    private static final long TOTAL_BYTES_ON_THE_WAY = 16 << 20;
 
     private final RestoreTarget target;
     private final Outcome<T> outcome;
     private final Map<ShardNode, Way<T>> ways = new HashMap<>();
- private long totalBytes;
+    private long totalBytes;
 
     /**
      * Hears what has become of the commands.
@@ -81,7 +81,7 @@ public final class KeyedPipeline<T> implements Closeable {
             }
             way.sent.add(new Command<>(about, size));
             way.bytes += size;
- totalBytes += size;
+            totalBytes += size;
             way.link.send(words);
         } catch (IOException e) {
             if (way == null) {
@@ -93,8 +93,8 @@ public final class KeyedPipeline<T> implements Closeable {
             return;
         }
         if (totalBytes >= TOTAL_BYTES_ON_THE_WAY) {
- settle();
- } else if (way.sent.size() >= COMMANDS_ON_THE_WAY || way.bytes >= BYTES_ON_THE_WAY) {
+            settle();
+        } else if (way.sent.size() >= COMMANDS_ON_THE_WAY || way.bytes >= BYTES_ON_THE_WAY) {
             // Half of them, so that the node has something to do meanwhile.
             read(way, way.sent.size() / 2);
         }
@@ -117,7 +117,7 @@ public final class KeyedPipeline<T> implements Closeable {
             }
             Command<T> done = way.sent.remove();
             way.bytes -= done.size();
- totalBytes -= done.size();
+            totalBytes -= done.size();
             outcome.answered(way.link.node(), done.about(), answer);
         }
     }
@@ -125,7 +125,7 @@ public final class KeyedPipeline<T> implements Closeable {
     /** The connection broke: nobody knows how many of its commands were carried out. */
     private void lost(Way<T> way, IOException failure) {
         ways.remove(way.link.node());
- totalBytes -= way.bytes;
+        totalBytes -= way.bytes;
         way.link.close();
         way.sent.forEach(command -> outcome.lost(command.about(), true, failure));
     }

@@ -1,8 +1,5 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Set;
-import java.util.Optional;
-import java.util.TreeSet;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.node.ShardMap;
@@ -13,7 +10,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,11 +56,16 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         for (Map.Entry<String, String> library : named(libraries).entrySet()) {
             String name = library.getKey();
             for (ShardMap.Shard shard : shards) {
-                Answer answer = replace ? change(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue()) : change(shard, "FUNCTION", "LOAD", library.getValue());
+                Answer answer = replace
+                        ? change(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue())
+                        : change(shard, "FUNCTION", "LOAD", library.getValue());
                 if (answer.isError() && answer.text().contains("Library '" + name + "' already exists")) {
                     kept.add(name);
                 } else if (answer.isError()) {
-                    refused.putIfAbsent(name, "Shard " + shard.id() + " refused the function library '" + name + "': " + answer.text() + ".");
+                    refused.putIfAbsent(
+                            name,
+                            "Shard " + shard.id() + " refused the function library '" + name + "': " + answer.text()
+                                    + ".");
                 }
             }
         }
@@ -76,7 +81,8 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
             // A server that supports the command complains about the empty code, and loads nothing.
             Answer answer = change(shard, "FUNCTION", "LOAD", "");
             if (answer.code().equals("NOPERM") || answer.text().contains("unknown command")) {
-                return Optional.of("The backup has functions, but shard " + shard.id() + " refuses FUNCTION LOAD, which needs Redis 7 and the right +function.");
+                return Optional.of("The backup has functions, but shard " + shard.id()
+                        + " refuses FUNCTION LOAD, which needs Redis 7 and the right +function.");
             }
         }
         return Optional.empty();

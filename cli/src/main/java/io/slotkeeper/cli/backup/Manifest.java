@@ -1,17 +1,15 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Optional;
-import java.util.Objects;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a backup consists of. Written last: without it there is no backup. Readers pass over what they do not know; a form that they could
@@ -85,7 +83,9 @@ public record Manifest(int format, long version, String begun, String ended, Lis
     void requireConsistent() throws IOException {
         SlotSet covered = SlotSet.empty();
         for (Dump dump : dumps) {
-            if (dump == null || Stream.of(dump.shard(), dump.slots(), dump.files(), dump.sha256()).anyMatch(Objects::isNull)) {
+            if (dump == null
+                    || Stream.of(dump.shard(), dump.slots(), dump.files(), dump.sha256())
+                            .anyMatch(Objects::isNull)) {
                 throw new IOException("an entry is incomplete");
             }
             SlotSet slots = slots(dump);
@@ -95,7 +95,8 @@ public record Manifest(int format, long version, String begun, String ended, Lis
             covered = covered.union(slots);
         }
         if (!covered.equals(SlotSet.all())) {
-            throw new IOException("it lists no RDB for the slots " + SlotSet.all().minus(covered));
+            throw new IOException(
+                    "it lists no RDB for the slots " + SlotSet.all().minus(covered));
         }
     }
 
@@ -118,7 +119,8 @@ public record Manifest(int format, long version, String begun, String ended, Lis
 
     static Manifest parse(byte[] json) throws IOException {
         try {
-            return Optional.ofNullable(JSON.readValue(json, Manifest.class)).orElseThrow(() -> new IOException("it is empty"));
+            return Optional.ofNullable(JSON.readValue(json, Manifest.class))
+                    .orElseThrow(() -> new IOException("it is empty"));
         } catch (JsonProcessingException e) {
             // The parser's own message quotes the input, which holds password hashes.
             throw new IOException("it is not the expected JSON", e);

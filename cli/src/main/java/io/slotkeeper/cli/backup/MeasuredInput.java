@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.HexFormat;
-import java.security.NoSuchAlgorithmException;
-import java.io.OutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
 /** Counts the bytes that are read, computes their SHA-256 and copies them to another stream. */
 final class MeasuredInput extends InputStream {
     private final InputStream in;

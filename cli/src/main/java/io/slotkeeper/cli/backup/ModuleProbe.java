@@ -1,14 +1,14 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.NodeLink;
-import java.util.HexFormat;
+import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.resp.RespWriter;
-
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
+
 /**
  * Finds module values that the servers cannot load. It sends one value of each module type to each primary in a {@code RESTORE} whose TTL
  * has already passed: the server parses the value and stores nothing.
@@ -43,8 +43,10 @@ final class ModuleProbe implements RestoreInput.Sink {
         String type = target.owner(key.slot()) + HexFormat.of().formatHex(key.payload(), 0, TYPE_BYTES);
         if (!loadable.containsKey(type) && loadable.size() < MAX_PROBES) {
             Answer answer = target.patiently(() -> probe(key));
- // BUSYKEY and redirections come before the value is parsed, so they say nothing about its type.
- if (!answer.isError() || RestoreFailure.isUnreadable(answer)) { loadable.put(type, !answer.isError()); }
+            // BUSYKEY and redirections come before the value is parsed, so they say nothing about its type.
+            if (!answer.isError() || RestoreFailure.isUnreadable(answer)) {
+                loadable.put(type, !answer.isError());
+            }
         }
         if (!loadable.getOrDefault(type, true)) {
             rejected.add(key.name());
@@ -53,7 +55,12 @@ final class ModuleProbe implements RestoreInput.Sink {
 
     private Answer probe(DumpedKey key) throws IOException {
         try (NodeLink link = NodeLink.open(target.owner(key.slot()), target.access())) {
-            link.send(RespWriter.bytes("RESTORE"), key.name(), RespWriter.bytes("1"), key.payload(), RespWriter.bytes("ABSTTL"));
+            link.send(
+                    RespWriter.bytes("RESTORE"),
+                    key.name(),
+                    RespWriter.bytes("1"),
+                    key.payload(),
+                    RespWriter.bytes("ABSTTL"));
             return link.read();
         }
     }

@@ -1,17 +1,17 @@
 package io.slotkeeper.cli.backup;
 
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.RestoreOptions.Flag;
+import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.ShardMap;
-import java.util.Set;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.core.slot.SlotSet;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.io.IOException;
+import java.util.Set;
 import java.util.function.Consumer;
-import io.slotkeeper.cli.backup.RestoreOptions.Flag;
 
 /**
  * Restores a backup into a cluster, each key to the shard that owns its slot now. An instance runs once.
@@ -52,12 +52,19 @@ public final class Restore {
             RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, crew);
             BackupContents contents = plan.input().contents();
             if (options.has(Flag.DRY_RUN)) {
-                return new RestoreResult(contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
+                return new RestoreResult(
+                        contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
             }
-            listener.accept("Restoring " + contents.keys() + " keys from " + source + " into " + target.shards().size() + " shards.");
+            listener.accept("Restoring " + contents.keys() + " keys from " + source + " into "
+                    + target.shards().size() + " shards.");
             started = true;
             execute(plan, target);
-            return new RestoreResult(count.restored.sum(), count.present.sum(), count.expired.sum(), count.unreadable.count(), List.copyOf(problems));
+            return new RestoreResult(
+                    count.restored.sum(),
+                    count.present.sum(),
+                    count.expired.sum(),
+                    count.unreadable.count(),
+                    List.copyOf(problems));
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, describe(e.getMessage()), e);
         } catch (InterruptedException e) {
@@ -70,7 +77,8 @@ public final class Restore {
         if (!started) {
             return "Nothing was restored: " + cause + ".";
         }
-        return "The restore stopped after " + count.restored.sum() + " keys: " + cause + ". To continue, run the command again" + (options.isPartial() ? "." : " with --resume.");
+        return "The restore stopped after " + count.restored.sum() + " keys: " + cause
+                + ". To continue, run the command again" + (options.isPartial() ? "." : " with --resume.");
     }
 
     private void reportProgress() {
@@ -86,11 +94,13 @@ public final class Restore {
             copy(plan, target, SlotSet.all(), count, listener);
             repairLosses(plan, target, watch);
             if (count.unreadable.count() > 0) {
-                problems.add("The servers rejected the values of " + count.unreadable + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
+                problems.add("The servers rejected the values of " + count.unreadable
+                        + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
             }
             if (plan.full()) {
                 checkKeyCount(plan, target, watch);
-                problems.addAll(new DeclarationRestorer(client, listener).declare(plan.declarations(), options.has(Flag.FORCE)));
+                problems.addAll(new DeclarationRestorer(client, listener)
+                        .declare(plan.declarations(), options.has(Flag.FORCE)));
                 repairLosses(plan, target, watch);
                 mark.remove();
             }
@@ -98,7 +108,8 @@ public final class Restore {
     }
 
     /** Returns whether a primary had failed. */
-    private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch) throws IOException, InterruptedException {
+    private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch)
+            throws IOException, InterruptedException {
         boolean repaired = false;
         for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
             listener.accept("A primary was replaced or restarted. Restoring the keys that it may lack again.");
@@ -109,25 +120,33 @@ public final class Restore {
     }
 
     /** @param doubtful slots whose keys may still have their values from before the restore; elsewhere only clients have changed them */
-    private void copy(RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages) throws IOException, InterruptedException {
+    private void copy(
+            RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages)
+            throws IOException, InterruptedException {
         boolean replace = options.has(Flag.REPLACE);
-        List<ShardMap.Shard> shards = target.shards().stream().filter(plan.functionShards()).toList();
-        problems.addAll(new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
+        List<ShardMap.Shard> shards =
+                target.shards().stream().filter(plan.functionShards()).toList();
+        problems.addAll(
+                new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
         plan.input().read(() -> new KeyWriter(target, replace ? doubtful : SlotSet.empty(), counted), plan.inOrder());
     }
 
     /** DBSIZE is cheap but not exact while slots move, so a shortfall is confirmed key by key. */
-    private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch) throws IOException, InterruptedException {
+    private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch)
+            throws IOException, InterruptedException {
         long keys = new RestoreMark(target).otherKeys();
         if (count.unreadable.count() > 0 || keys >= plan.tally().lastingKeys()) {
             return;
         }
         KeySample absent;
         do {
-            absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting).keys();
+            absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting)
+                    .keys();
         } while (repairLosses(plan, target, watch));
         if (absent.count() > 0) {
-            problems.add("The cluster lacks " + absent + " that a client deleted during the restore. To restore them, run the command again with --resume.");
+            problems.add(
+                    "The cluster lacks " + absent
+                            + " that a client deleted during the restore. To restore them, run the command again with --resume.");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.backup;
 
 import java.util.concurrent.atomic.LongAdder;
+
 /** What happened to the keys that were sent. Thread-safe. */
 final class RestoreCount {
     final LongAdder restored = new LongAdder();

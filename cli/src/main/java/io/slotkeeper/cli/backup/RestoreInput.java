@@ -1,16 +1,17 @@
 package io.slotkeeper.cli.backup;
 
+import io.slotkeeper.cli.dump.DumpReader;
 import io.slotkeeper.cli.dump.DumpedKey;
-import java.util.function.Supplier;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.Callable;
+import java.io.Closeable;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.io.IOException;
-import io.slotkeeper.cli.dump.DumpReader;
-import java.io.Closeable;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
 /**
  * The selected keys of a backup that has been parsed once, for further passes over them.
  *
@@ -51,20 +52,23 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
                 }
             });
         }
-        for (List<Callable<Boolean>> batch : inOrder ? tasks.stream().map(List::of).toList() : List.of(tasks)) {
+        for (List<Callable<Boolean>> batch :
+                inOrder ? tasks.stream().map(List::of).toList() : List.of(tasks)) {
             crew.all(batch);
         }
     }
 
     private boolean read(Manifest.Dump dump, Sink sink) throws IOException, InterruptedException {
         Selection selected = selection.within(dump);
-        try (sink; InputStream in = source.open(dump)) {
+        try (sink;
+                InputStream in = source.open(dump)) {
             if (selected.slots().isEmpty()) {
                 return false;
             }
             DumpReader reader = new DumpReader(in, true);
             for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
-                if (selected.includes(next.get()) && TransferMark.of(next.get().name()).isEmpty()) {
+                if (selected.includes(next.get())
+                        && TransferMark.of(next.get().name()).isEmpty()) {
                     sink.write(next.get());
                 }
             }

@@ -1,12 +1,13 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Optional;
-import java.io.IOException;
 import io.slotkeeper.cli.node.NodeLink;
-import io.slotkeeper.core.resp.Answer;
-import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.cli.node.RefusedByNodeException;
+import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.core.slot.KeySlot;
+import java.io.IOException;
+import java.util.Optional;
+
 /**
  * The key that identifies the backup of an unfinished full restore. It keeps a resumed restore from mixing two backups. A user who may not
  * access the key restores without it.

@@ -1,8 +1,9 @@
 package io.slotkeeper.cli.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.Set;
 import java.util.Optional;
+import java.util.Set;
+
 /**
  * What a restore is asked to do.
  *
@@ -11,9 +12,11 @@ import java.util.Optional;
  * @param flags further choices
  * @param skippedSettings declared settings of the backup that are not restored
  */
-public record RestoreOptions(Optional<String> match, Optional<SlotSet> slots, Set<Flag> flags, Set<String> skippedSettings) {
+public record RestoreOptions(
+        Optional<String> match, Optional<SlotSet> slots, Set<Flag> flags, Set<String> skippedSettings) {
     /** Restores everything into an empty cluster. */
-    public static final RestoreOptions FULL = new RestoreOptions(Optional.empty(), Optional.empty(), Set.of(), Set.of());
+    public static final RestoreOptions FULL =
+            new RestoreOptions(Optional.empty(), Optional.empty(), Set.of(), Set.of());
 
     /** The boolean options of the command. */
     public enum Flag {

@@ -1,7 +1,8 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.function.Predicate;
 import io.slotkeeper.cli.node.ShardMap;
+import java.util.function.Predicate;
+
 /**
  * What a restore will do. {@link RestorePlanner} has checked all of it.
  *
@@ -10,4 +11,10 @@ import io.slotkeeper.cli.node.ShardMap;
  * @param declarations what is declared after the keys
  * @param inOrder whether the RDB files share keys, so that their order matters
  */
-record RestorePlan(RestoreInput input, KeyTally tally, boolean full, Predicate<ShardMap.Shard> functionShards, Declarations declarations, boolean inOrder) {}
+record RestorePlan(
+        RestoreInput input,
+        KeyTally tally,
+        boolean full,
+        Predicate<ShardMap.Shard> functionShards,
+        Declarations declarations,
+        boolean inOrder) {}

@@ -1,16 +1,16 @@
 package io.slotkeeper.cli.backup;
 
-import io.slotkeeper.cli.node.ShardMap;
-import java.util.ArrayList;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.RestoreOptions.Flag;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.node.ShardMap;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.slotkeeper.cli.backup.RestoreOptions.Flag;
 
 /**
  * Parses a backup and checks it against the cluster. It changes nothing.
@@ -40,17 +40,21 @@ final class RestorePlanner {
         requireEmptyCluster();
         KeyTally tally = new KeyTally(target);
         Selection selection = options.selection();
-        RestoreInput input = new RestoreInput(source, selection, source.inspect(crew, selection, target.nowMillis(), tally), crew);
+        RestoreInput input =
+                new RestoreInput(source, selection, source.inspect(crew, selection, target.nowMillis(), tally), crew);
         checkBackup(input);
         boolean full = isFull(input.contents());
         checkValues(input, tally);
-        Predicate<ShardMap.Shard> functionShards = shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
+        Predicate<ShardMap.Shard> functionShards =
+                shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
         checkFunctions(input.contents(), functionShards);
         Declarations declarations = full ? declarations(input) : Declarations.NONE;
         checkMemory(new RoomCheck(target, input, tally.bytes()), declarations);
         boolean duplicates = checkDuplicates(input);
         if (!objections.isEmpty() && !options.has(Flag.FORCE)) {
-            throw new CommandFailure(ExitCode.FAILED, "Nothing was restored. " + String.join(" ", objections) + " To restore anyway, add --force.");
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Nothing was restored. " + String.join(" ", objections) + " To restore anyway, add --force.");
         }
         objections.forEach(objection -> listener.accept("Warning: " + objection));
         return new RestorePlan(input, tally, full, functionShards, declarations, duplicates);
@@ -59,15 +63,19 @@ final class RestorePlanner {
     private void requireEmptyCluster() throws IOException {
         long keys = options.isPartial() || options.has(Flag.RESUME) ? 0 : new RestoreMark(target).otherKeys();
         if (keys > 0) {
-            throw new RestoreFailure("the cluster holds " + keys + " keys. Add --resume to continue an interrupted restore, --shard or --slots to"
-                    + " recover a lost shard, or --match to choose keys (--match '*' for all). Existing keys stay unchanged unless you add --replace");
+            throw new RestoreFailure(
+                    "the cluster holds " + keys
+                            + " keys. Add --resume to continue an interrupted restore, --shard or --slots to"
+                            + " recover a lost shard, or --match to choose keys (--match '*' for all). Existing keys stay unchanged unless you add --replace");
         }
     }
 
     private void checkBackup(RestoreInput input) throws RestoreFailure {
         long others = input.contents().otherDatabases();
         if (others > 0 && !options.isPartial() && !options.has(Flag.SKIP_OTHER_DATABASES)) {
-            throw new RestoreFailure(others + " keys are in databases other than 0, and only database 0 can be restored. Add --skip-other-databases to leave them out");
+            throw new RestoreFailure(
+                    others
+                            + " keys are in databases other than 0, and only database 0 can be restored. Add --skip-other-databases to leave them out");
         }
         if (others > 0) {
             listener.accept("Skipping " + others + " keys of databases other than 0.");
@@ -101,9 +109,11 @@ final class RestorePlanner {
     }
 
     private void checkFunctions(BackupContents contents, Predicate<ShardMap.Shard> functionShards) throws IOException {
-        List<ShardMap.Shard> shards = target.shards().stream().filter(functionShards).toList();
+        List<ShardMap.Shard> shards =
+                target.shards().stream().filter(functionShards).toList();
         if (shards.isEmpty() && options.match().isPresent()) {
-            listener.accept("--match restores only keys. Functions, users and settings are restored without it, or with --resume.");
+            listener.accept(
+                    "--match restores only keys. Functions, users and settings are restored without it, or with --resume.");
         }
         if (contents.libraryCount() > 0) {
             new LibraryLoader(target, listener).obstacle(shards).ifPresent(objections::add);
@@ -111,7 +121,11 @@ final class RestorePlanner {
     }
 
     private Declarations declarations(RestoreInput input) throws InterruptedException {
-        Declarations saved = input.source().manifest().declarations().without(options.skippedSettings()).repairedFrom(input.contents().libraries());
+        Declarations saved = input.source()
+                .manifest()
+                .declarations()
+                .without(options.skippedSettings())
+                .repairedFrom(input.contents().libraries());
         DeclarationRestorer restorer = new DeclarationRestorer(client, listener);
         Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
         objections.addAll(restorer.check(wanted));
@@ -126,7 +140,8 @@ final class RestorePlanner {
     private boolean checkDuplicates(RestoreInput input) throws IOException, InterruptedException {
         long duplicates = DuplicateKeys.count(input, target.nowMillis());
         if (duplicates > 0) {
-            objections.add(duplicates + " keys occur in more than one of the files. The " + (options.has(Flag.REPLACE) ? "last" : "first") + " file that has a key wins.");
+            objections.add(duplicates + " keys occur in more than one of the files. The "
+                    + (options.has(Flag.REPLACE) ? "last" : "first") + " file that has a key wins.");
         }
         return duplicates > 0;
     }

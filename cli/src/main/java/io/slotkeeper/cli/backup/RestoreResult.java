@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.backup;
 
 import java.util.List;
+
 /**
  * The outcome of a restore.
  *

@@ -1,10 +1,8 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.ArrayList;
-import io.slotkeeper.cli.dump.RdbDialect;
 import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.dump.RdbDialect;
 import io.slotkeeper.cli.node.KeyText;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
@@ -16,6 +14,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -38,8 +37,8 @@ public final class RestoreTarget {
     private final CoordinatorClient client;
     private final NodeAccess access;
     private final long longest;
- private final RdbDialect dialect;
- private final long clockOffsetMillis;
+    private final RdbDialect dialect;
+    private final long clockOffsetMillis;
     private ShardMap map;
     private ShardMap.Shard[] owners;
     private long readNanos;

@@ -1,9 +1,10 @@
 package io.slotkeeper.cli.backup;
 
-import java.io.IOException;
-import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.cli.node.ShardMap;
+import io.slotkeeper.core.resp.Answer;
+import java.io.IOException;
 import java.util.Optional;
+
 /** Refuses a restore that cannot fit into a shard. It works with lower bounds, so it never refuses one that fits. */
 final class RoomCheck {
     private final RestoreTarget target;
@@ -24,8 +25,9 @@ final class RoomCheck {
             long used = memory.number("used_memory");
             long limit = memory.number("maxmemory");
             if (incoming.of(shard.slots()) > 0 && exceeds(shard, used, limit)) {
-                throw new RestoreFailure("shard " + shard.id() + " gets at least " + incoming.of(shard.slots()) + " bytes, and has "
-                        + Math.max(0, limit - used) + " left of its maxmemory of " + limit + ". Raise maxmemory, or add shards");
+                throw new RestoreFailure("shard " + shard.id() + " gets at least " + incoming.of(shard.slots())
+                        + " bytes, and has " + Math.max(0, limit - used) + " left of its maxmemory of " + limit
+                        + ". Raise maxmemory, or add shards");
             }
         }
     }
@@ -35,7 +37,8 @@ final class RoomCheck {
         for (ShardMap.Shard shard : target.shards()) {
             long used = target.ask(shard, "INFO", "memory").number("used_memory");
             if (exceeds(shard, used, limit)) {
-                return Optional.of("The backup declares maxmemory " + limit + ", but shard " + shard.id() + " needs at least "
+                return Optional.of("The backup declares maxmemory " + limit + ", but shard " + shard.id()
+                        + " needs at least "
                         + (used + incoming.of(shard.slots())) + " bytes, so it would evict keys or refuse writes."
                         + " Add --skip-setting maxmemory to keep the limit of this cluster.");
             }
@@ -47,9 +50,11 @@ final class RoomCheck {
         if (limit <= 0 || used + incoming.of(shard.slots()) <= limit) {
             return false;
         }
-        // Keys that exist are already part of the used memory. Finding them takes a pass over the backup, so it is done only now.
+        // Keys that exist are already part of the used memory. Finding them takes a pass over the backup, so it is done
+        // only now.
         if (!existingKeysDeducted && target.keys() > 0) {
-            incoming = AbsentKeys.find(input, target, key -> !key.isExpiredAt(target.nowMillis())).bytes();
+            incoming = AbsentKeys.find(input, target, key -> !key.isExpiredAt(target.nowMillis()))
+                    .bytes();
         }
         existingKeysDeducted = true;
         return used + incoming.of(shard.slots()) > limit;

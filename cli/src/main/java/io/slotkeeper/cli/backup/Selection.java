@@ -1,8 +1,9 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Optional;
-import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.cli.dump.DumpedKey;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.Optional;
+
 /**
  * Which keys of an RDB are restored: those of database 0 that are in the chosen slots and match the pattern.
  *
@@ -18,6 +19,8 @@ public record Selection(SlotSet slots, Optional<KeyPattern> pattern) {
     }
 
     boolean includes(DumpedKey key) {
-        return key.database() == 0 && slots.contains(key.slot()) && (pattern.isEmpty() || pattern.get().matches(key.name()));
+        return key.database() == 0
+                && slots.contains(key.slot())
+                && (pattern.isEmpty() || pattern.get().matches(key.name()));
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.backup;
 
-import java.io.InputStream;
 import io.slotkeeper.cli.node.HalfMovedSlots;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
@@ -8,10 +7,9 @@ import io.slotkeeper.cli.node.ShardMap;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.resp.Answer;
-import io.slotkeeper.core.resp.Keyspace;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -95,7 +93,7 @@ final class ShardDump implements Closeable {
     /** Has the node begin; done when its memory is as it will be saved. */
     void start() throws IOException {
         server = version(link.require("INFO", "server"));
- usedMemory = link.require("INFO", "memory").number("used_memory");
+        usedMemory = link.require("INFO", "memory").number("used_memory");
         // Older servers do not know this one, and send what is written meanwhile as well; it is not read.
         link.ask("REPLCONF", "rdb-only", "1");
         FullCopy.acceptValkeyFormat(link);

@@ -1,9 +1,10 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.concurrent.atomic.AtomicLongArray;
-import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.concurrent.atomic.AtomicLongArray;
+
 /** The RDB size of keys, by slot. It is a lower bound of the memory that they need on a server. Thread-safe. */
 final class SlotBytes {
     private final AtomicLongArray bytes = new AtomicLongArray(KeySlot.SLOTS);

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.backup;
 
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
-import java.io.IOException;
 import io.slotkeeper.cli.node.NodeLink;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+
 /** The RDB of a full sync as a stream that ends where the RDB ends. A lost connection is a {@link LostNodeException}. */
 final class SyncPayload extends InputStream {
     private static final String MARKED = "$EOF:";

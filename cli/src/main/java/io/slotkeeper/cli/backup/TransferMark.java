@@ -1,8 +1,9 @@
 package io.slotkeeper.cli.backup;
 
-import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
+
 /** The keys that mark a cluster whose data is incomplete because an import or a restore has not finished. */
 public enum TransferMark {
     IMPORT("slotkeeper:import", "an import"),
@@ -36,6 +37,7 @@ public enum TransferMark {
 
     /** The warning for a backup that contains this key. */
     String warning() {
-        return "Warning: the backup may lack data because " + label + " had not finished when it was taken (it contains the key " + key + ").";
+        return "Warning: the backup may lack data because " + label
+                + " had not finished when it was taken (it contains the key " + key + ").";
     }
 }

@@ -22,8 +22,8 @@ record AclFile(List<User> users, List<String> problems) {
     /** How redis-cli prints an array element on a terminal. Lines with escapes do not match, and are reported. */
     private static final Pattern NUMBERED = Pattern.compile("[0-9]+\\) \"([^\\\\]*)\"");
 
-    private static final Pattern RULE = Pattern.compile("(?is)[-+~%&].*|db=.*|all(keys|channels|commands|dbs)"
-            + "|nocommands|reset(keys|channels|dbs)");
+    private static final Pattern RULE = Pattern.compile(
+            "(?is)[-+~%&].*|db=.*|all(keys|channels|commands|dbs)" + "|nocommands|reset(keys|channels|dbs)");
     private static final Pattern USER_RULE = Pattern.compile(
             "[#!][0-9a-f]{64}|(?i:on|off|nopass|resetpass|reset|clearselectors|(skip-)?sanitize-payload)");
 
@@ -49,8 +49,8 @@ record AclFile(List<User> users, List<String> problems) {
                 User user = user(number, line);
                 User earlier = users.putIfAbsent(user.name(), user);
                 if (earlier != null) {
-                    problems.add(
-                            "line " + number + ": user '" + user.name() + "' is already defined in line " + earlier.line());
+                    problems.add("line " + number + ": user '" + user.name() + "' is already defined in line "
+                            + earlier.line());
                 }
             } catch (IllegalArgumentException e) {
                 problems.add("line " + number + ": " + e.getMessage());
@@ -84,7 +84,8 @@ record AclFile(List<User> users, List<String> problems) {
             } else {
                 require(RULE.matcher(word).matches() || USER_RULE.matcher(word).matches(), i);
                 rules.add(word);
-                hasCommands = !word.equalsIgnoreCase("reset") && (hasCommands || word.matches("(?is)[-+].*|allcommands"));
+                hasCommands =
+                        !word.equalsIgnoreCase("reset") && (hasCommands || word.matches("(?is)[-+].*|allcommands"));
             }
         }
         if (inSelector) {

@@ -1,26 +1,34 @@
 package io.slotkeeper.cli.command;
 
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.BackupOpener;
+import io.slotkeeper.cli.backup.BackupSource;
+import io.slotkeeper.cli.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import io.slotkeeper.cli.backup.BackupSource;
-import io.slotkeeper.cli.storage.Storage;
-import java.util.List;
-import java.io.IOException;
-import io.slotkeeper.cli.backup.BackupOpener;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.CommandFailure;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Objects;
+
 /** The arguments that name a backup to read. */
 final class BackupInput {
-    @Parameters(arity = "1..*", paramLabel = "BACKUP",
-            description = "A backup directory, s3://BUCKET/PREFIX, an archive, or - for standard input. Of a series of backups, the newest is used."
-                    + " Or any number of RDB files.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "BACKUP",
+            description =
+                    "A backup directory, s3://BUCKET/PREFIX, an archive, or - for standard input. Of a series of backups, the newest is used."
+                            + " Or any number of RDB files.")
     List<String> locations;
 
-    @Option(names = "--buffer", paramLabel = "DIRECTORY", description = "Where piped input is stored temporarily. Default: the system's directory for temporary files.")
+    @Option(
+            names = "--buffer",
+            paramLabel = "DIRECTORY",
+            description =
+                    "Where piped input is stored temporarily. Default: the system's directory for temporary files.")
     Path buffer;
 
     @Mixin
@@ -33,7 +41,8 @@ final class BackupInput {
 
     void read(Map<String, String> environment, Action action) {
         Path directory = Objects.requireNonNullElse(buffer, Path.of(System.getProperty("java.io.tmpdir")));
-        try (Storage storage = storageFlags.open(environment); BackupOpener opener = new BackupOpener(storage, System.in, directory)) {
+        try (Storage storage = storageFlags.open(environment);
+                BackupOpener opener = new BackupOpener(storage, System.in, directory)) {
             action.run(opener.open(locations));
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "The backup is not usable: " + StorageFlags.describe(e) + ".", e);

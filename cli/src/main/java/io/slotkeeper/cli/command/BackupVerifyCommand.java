@@ -1,24 +1,28 @@
 package io.slotkeeper.cli.command;
 
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import io.slotkeeper.cli.output.Json;
-import java.util.concurrent.Callable;
-import java.util.LinkedHashMap;
-import io.slotkeeper.cli.backup.BackupContents;
-import io.slotkeeper.cli.backup.Manifest;
-import io.slotkeeper.cli.output.Terminal;
-import io.slotkeeper.cli.backup.BackupSource;
-import java.util.List;
-import io.slotkeeper.cli.backup.Declarations;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.BackupContents;
+import io.slotkeeper.cli.backup.BackupSource;
+import io.slotkeeper.cli.backup.Declarations;
+import io.slotkeeper.cli.backup.Manifest;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.cli.output.Terminal;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
 /** {@code slotkeeper backup verify}. */
-@Command(name = "backup verify", description = "Reads a backup or RDB files to the end and checks format, checksums and slot coverage. It needs no cluster.")
+@Command(
+        name = "backup verify",
+        description =
+                "Reads a backup or RDB files to the end and checks format, checksums and slot coverage. It needs no cluster.")
 public final class BackupVerifyCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -41,7 +45,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
-        input.read(environment, source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
+        input.read(
+                environment,
+                source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
         return 0;
     }
 
@@ -68,9 +74,11 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             terminal.line(Json.write(json));
             return;
         }
-        terminal.line(source + " is intact: " + contents.keys() + " keys in " + manifest.dumps().size() + " RDBs, " + Units.bytes(manifest.bytes())
+        terminal.line(source + " is intact: " + contents.keys() + " keys in "
+                + manifest.dumps().size() + " RDBs, " + Units.bytes(manifest.bytes())
                 + (Objects.toString(manifest.begun(), "").isEmpty() ? "." : ", taken at " + manifest.begun() + "."));
-        terminal.line("It also holds " + contents.expired() + " expired keys, " + contents.otherDatabases() + " keys in databases other than 0, "
-                + contents.libraryCount() + " function libraries, " + declared.users().size() + " users and " + declared.settings().size() + " settings.");
+        terminal.line("It also holds " + contents.expired() + " expired keys, " + contents.otherDatabases()
+                + " keys in databases other than 0, " + contents.libraryCount() + " function libraries, "
+                + declared.users().size() + " users and " + declared.settings().size() + " settings.");
     }
 }

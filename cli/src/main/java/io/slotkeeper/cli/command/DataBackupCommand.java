@@ -1,47 +1,63 @@
 package io.slotkeeper.cli.command;
 
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Command;
-import java.nio.file.NotDirectoryException;
+import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.ArchiveTarget;
+import io.slotkeeper.cli.backup.Backup;
+import io.slotkeeper.cli.backup.BackupContents;
+import io.slotkeeper.cli.backup.BackupShelf;
 import io.slotkeeper.cli.backup.BackupTarget;
 import io.slotkeeper.cli.backup.FolderTarget;
 import io.slotkeeper.cli.backup.Manifest;
-import io.slotkeeper.cli.backup.BackupContents;
-import io.slotkeeper.cli.backup.ArchiveTarget;
-import io.slotkeeper.cli.output.Terminal;
-import io.slotkeeper.cli.storage.Storage;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.CommandFailure;
-import java.util.Map;
 import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.config.ByteSizeConverter;
-import io.slotkeeper.cli.backup.BackupShelf;
-import java.time.Instant;
 import io.slotkeeper.cli.config.CountConverter;
-import java.io.IOException;
+import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.storage.Folder;
-import io.slotkeeper.cli.backup.Backup;
-import java.nio.file.FileAlreadyExistsException;
+import io.slotkeeper.cli.storage.Storage;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NotDirectoryException;
+import java.time.Instant;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper backup}. */
-@Command(name = "backup", description = "Saves all keys, functions, and declared users and settings: one RDB for each shard, taken from a replica that is"
-        + " in sync if there is one, and a manifest. `backup verify` checks a backup.")
+@Command(
+        name = "backup",
+        description =
+                "Saves all keys, functions, and declared users and settings: one RDB for each shard, taken from a replica that is"
+                        + " in sync if there is one, and a manifest. `backup verify` checks a backup.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
 
-    @Option(names = "--to", required = true, paramLabel = "LOCATION", description = "A new or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "LOCATION",
+            description = "A new or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
     String to;
 
-    @Option(names = "--keep", paramLabel = "NUMBER", converter = CountConverter.Backups.class,
-            description = "Store the backup in a subfolder named after its time, then delete all but this many of the newest backups there, 1 to 10000.")
+    @Option(
+            names = "--keep",
+            paramLabel = "NUMBER",
+            converter = CountConverter.Backups.class,
+            description =
+                    "Store the backup in a subfolder named after its time, then delete all but this many of the newest backups there, 1 to 10000.")
     Integer keep;
 
-    @Option(names = "--throttle", paramLabel = "BYTES", defaultValue = "0", converter = ByteSizeConverter.class,
-            description = "Bytes per second from all nodes together, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--throttle",
+            paramLabel = "BYTES",
+            defaultValue = "0",
+            converter = ByteSizeConverter.class,
+            description =
+                    "Bytes per second from all nodes together, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
     long throttle;
 
     @Mixin
@@ -65,7 +81,8 @@ public final class DataBackupCommand extends ClientCommand {
             throw new ParameterException(spec.commandLine(), "--to is empty.");
         }
         if (keep != null && to.equals(PIPE)) {
-            throw new ParameterException(spec.commandLine(), "--keep needs a directory or a bucket; leave it out with --to -.");
+            throw new ParameterException(
+                    spec.commandLine(), "--keep needs a directory or a bucket; leave it out with --to -.");
         }
         Backup backup = new Backup(client, tls.access(login), throttle, terminal::message);
         try (Storage storage = storageFlags.open(environment)) {
@@ -80,7 +97,10 @@ public final class DataBackupCommand extends ClientCommand {
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
             throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file; name a directory.", e);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The backup cannot be written to " + to + ": " + StorageFlags.describe(e) + ".", e);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "The backup cannot be written to " + to + ": " + StorageFlags.describe(e) + ".",
+                    e);
         }
     }
 
@@ -96,11 +116,15 @@ public final class DataBackupCommand extends ClientCommand {
         try {
             terminal.message(shelf.folder() + " now holds " + shelf.prune(start, keep) + " backups.");
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The backup is complete, but older ones could not be deleted: " + StorageFlags.describe(e) + ".", e);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "The backup is complete, but older ones could not be deleted: " + StorageFlags.describe(e) + ".",
+                    e);
         }
     }
 
-    private BackupContents save(Backup backup, BackupTarget target, String location, Terminal terminal) throws IOException {
+    private BackupContents save(Backup backup, BackupTarget target, String location, Terminal terminal)
+            throws IOException {
         Backup.Result result;
         try (target) {
             result = output.ask(terminal, () -> backup.run(target));
@@ -112,9 +136,11 @@ public final class DataBackupCommand extends ClientCommand {
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         if (contents.otherDatabases() > 0) {
-            terminal.message("Warning: " + contents.otherDatabases() + " keys are in other databases than 0. They are saved, but `restore` cannot restore them.");
+            terminal.message("Warning: " + contents.otherDatabases()
+                    + " keys are in other databases than 0. They are saved, but `restore` cannot restore them.");
         }
-        terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
+        terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, "
+                + Units.bytes(manifest.bytes()) + ", to " + location + ".");
         return contents;
     }
 }

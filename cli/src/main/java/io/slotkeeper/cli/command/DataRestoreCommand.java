@@ -1,63 +1,95 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.backup.Manifest;
-import io.slotkeeper.cli.node.NodeAccess;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Command;
-import io.slotkeeper.cli.node.ShardMap;
-import java.util.ArrayList;
-import io.slotkeeper.cli.backup.BackupSource;
-import java.util.Set;
-import io.slotkeeper.cli.output.Terminal;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.CommandFailure;
-import java.util.Map;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.cli.output.Json;
-import java.util.stream.Collectors;
-import io.slotkeeper.cli.backup.RestoreResult;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Optional;
-import java.util.Locale;
+import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.cli.backup.BackupSource;
+import io.slotkeeper.cli.backup.Manifest;
 import io.slotkeeper.cli.backup.Restore;
 import io.slotkeeper.cli.backup.RestoreOptions;
 import io.slotkeeper.cli.backup.RestoreOptions.Flag;
+import io.slotkeeper.cli.backup.RestoreResult;
+import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.node.ShardMap;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper restore}. */
-@Command(name = "restore", description = "Restores a backup into an empty cluster with any number of shards, or restores chosen keys into a running one."
-        + " It checks the whole backup before it changes anything.")
+@Command(
+        name = "restore",
+        description =
+                "Restores a backup into an empty cluster with any number of shards, or restores chosen keys into a running one."
+                        + " It checks the whole backup before it changes anything.")
 public final class DataRestoreCommand extends ClientCommand {
     @Mixin
     BackupInput input;
 
-    @Option(names = "--match", paramLabel = "PATTERN", description = "Restore only keys that match this pattern, as in SCAN, such as 'user:*'. The cluster may hold other keys.")
+    @Option(
+            names = "--match",
+            paramLabel = "PATTERN",
+            description =
+                    "Restore only keys that match this pattern, as in SCAN, such as 'user:*'. The cluster may hold other keys.")
     String match;
 
-    @Option(names = "--shard", paramLabel = "SHARD", split = ",", description = "Restore only the slots that this shard owns; if it owns none, those that it owned in the backup. The cluster may hold other keys.")
+    @Option(
+            names = "--shard",
+            paramLabel = "SHARD",
+            split = ",",
+            description =
+                    "Restore only the slots that this shard owns; if it owns none, those that it owned in the backup. The cluster may hold other keys.")
     List<String> shards = new ArrayList<>();
 
-    @Option(names = "--slots", paramLabel = "SLOTS", description = "Restore only these slots, such as 7,100-199. The cluster may hold other keys.")
+    @Option(
+            names = "--slots",
+            paramLabel = "SLOTS",
+            description = "Restore only these slots, such as 7,100-199. The cluster may hold other keys.")
     String slots;
 
-    @Option(names = "--resume", fallbackValue = "true", description = "Continue an interrupted restore: add the keys, functions, users and settings that are missing.")
+    @Option(
+            names = "--resume",
+            fallbackValue = "true",
+            description =
+                    "Continue an interrupted restore: add the keys, functions, users and settings that are missing.")
     boolean resume;
 
-    @Option(names = "--replace", fallbackValue = "true", description = "Overwrite what already exists. By default it stays unchanged.")
+    @Option(
+            names = "--replace",
+            fallbackValue = "true",
+            description = "Overwrite what already exists. By default it stays unchanged.")
     boolean replace;
 
-    @Option(names = "--skip-other-databases", fallbackValue = "true", description = "Leave out the keys of databases other than 0.")
+    @Option(
+            names = "--skip-other-databases",
+            fallbackValue = "true",
+            description = "Leave out the keys of databases other than 0.")
     boolean skipOtherDatabases;
 
-    @Option(names = "--skip-setting", paramLabel = "NAME", split = ",", description = "Do not restore this declared setting, such as maxmemory.")
+    @Option(
+            names = "--skip-setting",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Do not restore this declared setting, such as maxmemory.")
     List<String> skippedSettings = new ArrayList<>();
 
-    @Option(names = "--force", fallbackValue = "true",
-            description = "Restore although the checks object, for example to values that the servers cannot hold or to a maxmemory that evicts keys.")
+    @Option(
+            names = "--force",
+            fallbackValue = "true",
+            description =
+                    "Restore although the checks object, for example to values that the servers cannot hold or to a maxmemory that evicts keys.")
     boolean force;
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Run all checks and change nothing.")
@@ -78,18 +110,35 @@ public final class DataRestoreCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         Optional<SlotSet> listedSlots = Optional.ofNullable(slots).map(this::parseSlots);
-        Set<String> skipped = skippedSettings.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        Set<String> skipped = skippedSettings.stream()
+                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
         NodeAccess access = tls.access(login);
-        input.read(environment, source -> report(terminal, source, output.ask(terminal, () -> {
-            Optional<SlotSet> chosenSlots = Stream.concat(listedSlots.stream(), shards.stream().map(id -> slotsOf(id.strip(), client, source, terminal)))
-                    .reduce(SlotSet::union);
-            RestoreOptions options = new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
-            return new Restore(client, access, options, terminal::message).run(source);
-        })));
+        input.read(
+                environment,
+                source -> report(terminal, source, output.ask(terminal, () -> {
+                    Optional<SlotSet> chosenSlots = Stream.concat(
+                                    listedSlots.stream(),
+                                    shards.stream().map(id -> slotsOf(id.strip(), client, source, terminal)))
+                            .reduce(SlotSet::union);
+                    RestoreOptions options =
+                            new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
+                    return new Restore(client, access, options, terminal::message).run(source);
+                })));
     }
 
     private Set<Flag> flags() {
-        Map<Flag, Boolean> given = Map.of(Flag.REPLACE, replace, Flag.RESUME, resume, Flag.FORCE, force, Flag.SKIP_OTHER_DATABASES, skipOtherDatabases, Flag.DRY_RUN, dryRun);
+        Map<Flag, Boolean> given = Map.of(
+                Flag.REPLACE,
+                replace,
+                Flag.RESUME,
+                resume,
+                Flag.FORCE,
+                force,
+                Flag.SKIP_OTHER_DATABASES,
+                skipOtherDatabases,
+                Flag.DRY_RUN,
+                dryRun);
         return Stream.of(Flag.values()).filter(given::get).collect(Collectors.toSet());
     }
 
@@ -107,7 +156,8 @@ public final class DataRestoreCommand extends ClientCommand {
                 return SlotSet.parse(dump.slots());
             }
         }
-        throw new ParameterException(spec.commandLine(), "No shard '" + id + "' owns slots in the cluster or in the backup.");
+        throw new ParameterException(
+                spec.commandLine(), "No shard '" + id + "' owns slots in the cluster or in the backup.");
     }
 
     private SlotSet parseSlots(String text) {
@@ -118,7 +168,8 @@ public final class DataRestoreCommand extends ClientCommand {
             }
             return parsed;
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--slots needs slots and ranges such as 7,100-199: " + e.getMessage(), e);
+            throw new ParameterException(
+                    spec.commandLine(), "--slots needs slots and ranges such as 7,100-199: " + e.getMessage(), e);
         }
     }
 
@@ -134,12 +185,18 @@ public final class DataRestoreCommand extends ClientCommand {
             json.put("problems", result.problems());
             terminal.line(Json.write(json));
         } else if (dryRun) {
-            terminal.line(source + " is intact, and up to " + result.restored() + " keys would be restored" + expired + ".");
+            terminal.line(
+                    source + " is intact, and up to " + result.restored() + " keys would be restored" + expired + ".");
         } else {
-            terminal.line(result.restored() + " keys restored" + (result.present() == 0 ? "" : "; " + result.present() + " already existed and are unchanged") + expired + ".");
+            terminal.line(result.restored() + " keys restored"
+                    + (result.present() == 0 ? "" : "; " + result.present() + " already existed and are unchanged")
+                    + expired + ".");
         }
         if (!result.problems().isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, "The restore " + (dryRun ? "would be" : "is") + " incomplete. " + String.join(" ", result.problems()));
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "The restore " + (dryRun ? "would be" : "is") + " incomplete. "
+                            + String.join(" ", result.problems()));
         }
     }
 }

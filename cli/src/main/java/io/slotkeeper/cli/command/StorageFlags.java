@@ -1,27 +1,38 @@
 package io.slotkeeper.cli.command;
 
-import picocli.CommandLine.Option;
+import io.slotkeeper.cli.storage.Storage;
+import io.slotkeeper.cli.storage.StorageOptions;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import io.slotkeeper.cli.storage.Storage;
-import java.util.Optional;
-import io.slotkeeper.cli.storage.StorageOptions;
 import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
 /** The flags for object storage. Credentials come from the environment, never from flags. */
 final class StorageFlags {
-    @Option(names = "--s3-endpoint", paramLabel = "URL", description = "URL of an S3-compatible server. Default: AWS_ENDPOINT_URL, or Amazon S3.")
+    @Option(
+            names = "--s3-endpoint",
+            paramLabel = "URL",
+            description = "URL of an S3-compatible server. Default: AWS_ENDPOINT_URL, or Amazon S3.")
     String endpoint;
 
-    @Option(names = "--s3-path-style", arity = "1", paramLabel = "BOOLEAN",
-            description = "Put the bucket into the path instead of the host name. Default: true if there is an endpoint.")
+    @Option(
+            names = "--s3-path-style",
+            arity = "1",
+            paramLabel = "BOOLEAN",
+            description =
+                    "Put the bucket into the path instead of the host name. Default: true if there is an endpoint.")
     Boolean pathStyle;
 
     Storage open(Map<String, String> environment) {
-        return new Storage(new StorageOptions(environment, Optional.ofNullable(endpoint), Optional.ofNullable(pathStyle)));
+        return new Storage(
+                new StorageOptions(environment, Optional.ofNullable(endpoint), Optional.ofNullable(pathStyle)));
     }
 
     /** The message of a file system exception is often only a path. */
     static String describe(IOException failure) {
-        return failure instanceof FileSystemException file && file.getReason() == null ? failure.toString() : failure.getMessage();
+        return failure instanceof FileSystemException file && file.getReason() == null
+                ? failure.toString()
+                : failure.getMessage();
     }
 }

@@ -73,14 +73,17 @@ public final class UsersImportCommand extends ClientCommand {
         try (InputStream in = isStandardInput() ? System.in : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new CommandFailure(ExitCode.USAGE, source() + " is larger than 8 MiB, the limit for an ACL file.");
+                throw new CommandFailure(
+                        ExitCode.USAGE, source() + " is larger than 8 MiB, the limit for an ACL file.");
             }
             return SavedText.decode(bytes);
         } catch (MalformedEncodingException e) {
             throw new CommandFailure(ExitCode.USAGE, source() + " cannot be used: " + e.getMessage() + ".", e);
         } catch (IOException e) {
             throw new CommandFailure(
-                    ExitCode.USAGE, source() + " cannot be read (" + e.getClass().getSimpleName() + ").", e);
+                    ExitCode.USAGE,
+                    source() + " cannot be read (" + e.getClass().getSimpleName() + ").",
+                    e);
         }
     }
 
@@ -137,7 +140,8 @@ public final class UsersImportCommand extends ClientCommand {
         for (int done = 0; done < users.size(); done++) {
             AclFile.User user = users.get(done);
             try {
-                String answer = output.ask(terminal, () -> client.post(DeclareCommand.PATH, request(user), ANSWER_SLACK));
+                String answer =
+                        output.ask(terminal, () -> client.post(DeclareCommand.PATH, request(user), ANSWER_SLACK));
                 if (!output.json()) {
                     terminal.line(Json.text(Json.parse(answer).path("text")));
                 }

@@ -22,7 +22,8 @@ final class DumpInput {
     private static final int ENCODED = 3;
     private static final int LZF = 3;
     /** Joining chunks needs twice their size, so anything longer could only end in an OutOfMemoryError. */
-    private static final long MAX_VALUE = Math.min(MAX_ARRAY, Runtime.getRuntime().maxMemory() / 2);
+    private static final long MAX_VALUE =
+            Math.min(MAX_ARRAY, Runtime.getRuntime().maxMemory() / 2);
     /** Limit for strings that are decoded, such as key names. It leaves room for the compressed form. */
     private static final long MAX_TEXT = MAX_VALUE / 2;
 

@@ -114,7 +114,9 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
             return Optional.of("hashes with field TTLs need Redis 7.4 or Valkey 9");
         }
         return Optional.of(
-                type == ValueType.ARRAY ? "arrays need Redis 8.8" : "values of RDB type " + type.tag() + " need Redis 5");
+                type == ValueType.ARRAY
+                        ? "arrays need Redis 8.8"
+                        : "values of RDB type " + type.tag() + " need Redis 5");
     }
 
     /** What the conversion of the key drops; empty if it drops nothing, or if there is an obstacle. The key needs no payload. */

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.storage;
 
-import java.util.SortedSet;
-import java.util.SortedMap;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
 /**
  * A place that holds named files and other folders. Implementations are thread-safe, and {@code toString} returns the location as the
  * user would write it.

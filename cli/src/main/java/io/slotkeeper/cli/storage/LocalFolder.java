@@ -1,24 +1,24 @@
 package io.slotkeeper.cli.storage;
 
-import org.slf4j.LoggerFactory;
-import java.nio.ByteBuffer;
-import java.nio.file.StandardCopyOption;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.nio.channels.FileChannel;
-import org.slf4j.Logger;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.io.InputStream;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.StandardOpenOption;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A directory. Backups hold data and password hashes, so only the owner can read what this class creates. */
 public record LocalFolder(Path directory) implements Folder {
@@ -103,7 +103,9 @@ public record LocalFolder(Path directory) implements Folder {
 
     private FileChannel openForWriting(String name, StandardOpenOption creation) throws IOException {
         FileAttribute<?>[] attributes = isPosix()
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))}
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
                 : new FileAttribute<?>[0];
         return FileChannel.open(directory.resolve(name), Set.of(creation, StandardOpenOption.WRITE), attributes);
     }

@@ -1,21 +1,21 @@
 package io.slotkeeper.cli.storage;
 
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
-import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
-import software.amazon.awssdk.services.s3.S3Client;
-import java.security.MessageDigest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.NoSuchAlgorithmException;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.Base64;
 import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A bucket, the client that reaches it, and the memory budget that all uploads share. */
 final class S3Bucket {
@@ -61,12 +61,15 @@ final class S3Bucket {
     }
 
     private String describe(String key, S3Exception failure) {
-        String code = Optional.ofNullable(failure.awsErrorDetails()).map(AwsErrorDetails::errorCode).orElse("");
+        String code = Optional.ofNullable(failure.awsErrorDetails())
+                .map(AwsErrorDetails::errorCode)
+                .orElse("");
         if (failure.statusCode() == NOT_FOUND && code.equals("NoSuchBucket")) {
             return "the bucket " + name + " does not exist";
         }
         // The server's own text is left out because some servers repeat credentials in it.
-        return "the storage refused the request for " + url(key) + " with HTTP " + (failure.statusCode() + " " + code).strip();
+        return "the storage refused the request for " + url(key) + " with HTTP "
+                + (failure.statusCode() + " " + code).strip();
     }
 
     /** Stores an object in one request. */
@@ -77,7 +80,8 @@ final class S3Bucket {
 
     /** Wraps the bytes without copying them. */
     static RequestBody body(byte[] content, int length) {
-        return RequestBody.fromContentProvider(() -> new ByteArrayInputStream(content, 0, length), length, "application/octet-stream");
+        return RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(content, 0, length), length, "application/octet-stream");
     }
 
     /** Returns the Content-MD5 header, the one integrity check that every S3-compatible server supports. */

@@ -1,39 +1,39 @@
 package io.slotkeeper.cli.storage;
 
-import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
-import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
-import java.net.URI;
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.file.Path;
-import software.amazon.awssdk.core.exception.SdkException;
 import io.slotkeeper.cli.CommandFailure;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.io.InputStream;
-import software.amazon.awssdk.services.s3.S3Client;
 import io.slotkeeper.cli.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** Configures the S3 client from the variables that the AWS CLI uses. */
 final class S3Clients {
@@ -52,7 +52,9 @@ final class S3Clients {
     }
 
     private S3Client build() {
-        Optional<URI> endpoint = options.endpoint().or(() -> variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")).map(S3Clients::endpoint);
+        Optional<URI> endpoint = options.endpoint()
+                .or(() -> variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"))
+                .map(S3Clients::endpoint);
         S3ClientBuilder builder = S3Client.builder()
                 .credentialsProvider(credentials())
                 .region(region())
@@ -78,7 +80,9 @@ final class S3Clients {
     private static URI endpoint(String url) {
         if (!url.matches("(?i)https?://[\\w.\\[\\]:-]+(/[\\w./-]*)?")) {
             // The URL is not repeated because it may contain a password.
-            throw new CommandFailure(ExitCode.USAGE, "The S3 endpoint must be a URL such as https://storage.example.com:9000, without a user name or password.");
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "The S3 endpoint must be a URL such as https://storage.example.com:9000, without a user name or password.");
         }
         return URI.create(url);
     }
@@ -106,8 +110,11 @@ final class S3Clients {
                 .addCredentialsProvider(WebIdentityTokenFileCredentialsProvider.create())
                 .addCredentialsProvider(ProfileCredentialsProvider.create())
                 .addCredentialsProvider(ContainerCredentialsProvider.create());
-        // Outside EC2 the metadata address belongs to something else or drops packets, so it is contacted only on request.
-        if (variable("AWS_EC2_METADATA_DISABLED").filter("false"::equalsIgnoreCase).isPresent()) {
+        // Outside EC2 the metadata address belongs to something else or drops packets, so it is contacted only on
+        // request.
+        if (variable("AWS_EC2_METADATA_DISABLED")
+                .filter("false"::equalsIgnoreCase)
+                .isPresent()) {
             chain.addCredentialsProvider(InstanceProfileCredentialsProvider.create());
         }
         AwsCredentialsProvider provider = chain.build();
@@ -124,8 +131,13 @@ final class S3Clients {
     }
 
     private UrlConnectionHttpClient.Builder http() {
-        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(READ_TIMEOUT);
-        variable("AWS_CA_BUNDLE").map(Path::of).map(S3Clients::trust).ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(CONNECT_TIMEOUT)
+                .socketTimeout(READ_TIMEOUT);
+        variable("AWS_CA_BUNDLE")
+                .map(Path::of)
+                .map(S3Clients::trust)
+                .ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
         return http;
     }
 
@@ -133,14 +145,18 @@ final class S3Clients {
         try (InputStream in = Files.newInputStream(bundle)) {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (Certificate certificate :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 store.setCertificateEntry("ca" + store.size(), certificate);
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);
             return factory.getTrustManagers();
         } catch (IOException | GeneralSecurityException e) {
-            throw new CommandFailure(ExitCode.USAGE, "AWS_CA_BUNDLE must name a file of PEM certificates; " + bundle + " cannot be used: " + e + ".", e);
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "AWS_CA_BUNDLE must name a file of PEM certificates; " + bundle + " cannot be used: " + e + ".",
+                    e);
         }
     }
 }

@@ -1,11 +1,12 @@
 package io.slotkeeper.cli.storage;
 
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
-import java.io.EOFException;
-import java.io.InputStream;
-import java.io.IOException;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+
 /**
  * Streams one object, and continues at the same byte after a broken connection. Servers close idle connections, and a restore stops
  * reading while it waits for a failover.
@@ -23,7 +24,8 @@ final class S3Download extends InputStream {
     S3Download(S3Bucket bucket, String key) throws IOException {
         this.bucket = bucket;
         this.key = key;
-        this.response = bucket.call(key, s3 -> s3.getObject(get -> get.bucket(bucket.name()).key(key)));
+        this.response = bucket.call(
+                key, s3 -> s3.getObject(get -> get.bucket(bucket.name()).key(key)));
         this.tag = response.response().eTag();
         this.size = response.response().contentLength();
     }
@@ -59,7 +61,10 @@ final class S3Download extends InputStream {
     /** The entity tag makes the request fail if the object has been replaced. */
     private void reconnect() throws IOException {
         response.abort();
-        response = bucket.call(key, s3 -> s3.getObject(get -> get.bucket(bucket.name()).key(key).ifMatch(tag).range("bytes=" + position + "-")));
+        response = bucket.call(
+                key,
+                s3 -> s3.getObject(
+                        get -> get.bucket(bucket.name()).key(key).ifMatch(tag).range("bytes=" + position + "-")));
     }
 
     @Override

@@ -1,18 +1,19 @@
 package io.slotkeeper.cli.storage;
 
-import software.amazon.awssdk.services.s3.model.MultipartUpload;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
-import java.util.UUID;
-import org.slf4j.LoggerFactory;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.TreeMap;
 import java.io.IOException;
-import java.util.Arrays;
-import org.slf4j.Logger;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+
 /**
  * The objects below a prefix.
  *
@@ -30,9 +31,11 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     public Listing list() throws IOException {
         return bucket.call(prefix, s3 -> {
             Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
-            for (ListObjectsV2Response page : s3.listObjectsV2Paginator(list -> list.bucket(bucket.name()).prefix(prefix).delimiter("/"))) {
+            for (ListObjectsV2Response page : s3.listObjectsV2Paginator(
+                    list -> list.bucket(bucket.name()).prefix(prefix).delimiter("/"))) {
                 page.contents().forEach(object -> listing.files().put(relative(object.key()), object.size()));
-                page.commonPrefixes().forEach(folder -> listing.folders().add(relative(folder.prefix()).replace("/", "")));
+                page.commonPrefixes().forEach(folder -> listing.folders()
+                        .add(relative(folder.prefix()).replace("/", "")));
             }
             // Web consoles represent a folder by an empty object with the name of the prefix.
             listing.files().remove("");
@@ -62,15 +65,23 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     @Override
     public void delete(String name) throws IOException {
         String key = prefix + name;
-        bucket.call(key, s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
+        bucket.call(
+                key,
+                s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
     }
 
     /** Only warns on failure: many policies do not allow these requests and leave the job to a lifecycle rule. */
     @Override
     public void abortUploads() {
         try {
-            List<MultipartUpload> uploads = bucket.call(prefix, s3 -> s3.listMultipartUploadsPaginator(list -> list.bucket(bucket.name()).prefix(prefix))
-                    .uploads().stream().toList());
+            List<MultipartUpload> uploads =
+                    bucket.call(
+                            prefix, s3 -> s3
+                                    .listMultipartUploadsPaginator(
+                                            list -> list.bucket(bucket.name()).prefix(prefix))
+                                    .uploads()
+                                    .stream()
+                                    .toList());
             for (MultipartUpload upload : uploads) {
                 if (upload.key().startsWith(prefix) && !relative(upload.key()).contains("/")) {
                     S3Upload.abort(bucket, upload.key(), upload.uploadId());

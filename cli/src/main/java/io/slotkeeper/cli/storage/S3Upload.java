@@ -1,14 +1,15 @@
 package io.slotkeeper.cli.storage;
 
-import software.amazon.awssdk.services.s3.model.UploadPartRequest;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
-import org.slf4j.LoggerFactory;
-import java.util.List;
-import java.io.InterruptedIOException;
 import java.io.IOException;
-import org.slf4j.Logger;
-import java.util.Optional;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
+
 /** Streams one object as a multipart upload. It holds one part in memory, and only while that part is filled and sent. */
 final class S3Upload extends Folder.Upload {
     private static final Logger LOG = LoggerFactory.getLogger(S3Upload.class);
@@ -79,7 +80,11 @@ final class S3Upload extends Folder.Upload {
 
     private void sendPart() throws IOException {
         if (uploadId.isEmpty()) {
-            uploadId = Optional.of(bucket.call(key, s3 -> s3.createMultipartUpload(create -> create.bucket(bucket.name()).key(key))).uploadId());
+            uploadId = Optional.of(bucket.call(
+                            key,
+                            s3 -> s3.createMultipartUpload(
+                                    create -> create.bucket(bucket.name()).key(key)))
+                    .uploadId());
         }
         int number = parts.size() + 1;
         UploadPartRequest request = UploadPartRequest.builder()
@@ -89,7 +94,8 @@ final class S3Upload extends Folder.Upload {
                 .partNumber(number)
                 .contentMD5(S3Bucket.md5(buffer, filled))
                 .build();
-        String tag = bucket.call(key, s3 -> s3.uploadPart(request, S3Bucket.body(buffer, filled))).eTag();
+        String tag = bucket.call(key, s3 -> s3.uploadPart(request, S3Bucket.body(buffer, filled)))
+                .eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         releaseBuffer();
     }
@@ -104,10 +110,12 @@ final class S3Upload extends Folder.Upload {
         if (filled > 0) {
             sendPart();
         }
-        bucket.call(key, s3 -> s3.completeMultipartUpload(complete -> complete.bucket(bucket.name())
-                .key(key)
-                .uploadId(uploadId.orElseThrow())
-                .multipartUpload(upload -> upload.parts(parts))));
+        bucket.call(
+                key,
+                s3 -> s3.completeMultipartUpload(complete -> complete.bucket(bucket.name())
+                        .key(key)
+                        .uploadId(uploadId.orElseThrow())
+                        .multipartUpload(upload -> upload.parts(parts))));
         uploadId = Optional.empty();
     }
 
@@ -125,6 +133,9 @@ final class S3Upload extends Folder.Upload {
     }
 
     static void abort(S3Bucket bucket, String key, String uploadId) throws IOException {
-        bucket.call(key, s3 -> s3.abortMultipartUpload(abort -> abort.bucket(bucket.name()).key(key).uploadId(uploadId)));
+        bucket.call(
+                key,
+                s3 -> s3.abortMultipartUpload(
+                        abort -> abort.bucket(bucket.name()).key(key).uploadId(uploadId)));
     }
 }

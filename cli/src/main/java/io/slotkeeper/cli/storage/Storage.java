@@ -1,18 +1,19 @@
 package io.slotkeeper.cli.storage;
 
-import java.util.HashMap;
-import java.util.Objects;
 import io.slotkeeper.cli.CommandFailure;
-import java.nio.file.Files;
+import io.slotkeeper.cli.ExitCode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Map;
-import java.io.InputStream;
 import software.amazon.awssdk.services.s3.S3Client;
-import io.slotkeeper.cli.ExitCode;
+
 /** Turns the locations that users write into folders and files, and owns the S3 client. Used by one thread. */
 public final class Storage implements AutoCloseable {
     private static final Pattern URL = Pattern.compile("(?i)(s3:|[a-z][a-z0-9+.-]*://).*", Pattern.DOTALL);
@@ -64,15 +65,25 @@ public final class Storage implements AutoCloseable {
         String key = key(url);
         int nameStart = key.lastIndexOf('/') + 1;
         // A listing needs no further permission, whereas HEAD of a missing key may be answered with 403.
-        return bucket.call(key, s3 -> s3.listObjectsV2(list -> list.bucket(bucket.name()).prefix(key).maxKeys(1))).contents().stream()
+        return bucket
+                .call(
+                        key,
+                        s3 -> s3.listObjectsV2(
+                                list -> list.bucket(bucket.name()).prefix(key).maxKeys(1)))
+                .contents()
+                .stream()
                 .filter(object -> object.key().equals(key))
-                .map(object -> new StoredFile(new S3Folder(bucket, key.substring(0, nameStart)), key.substring(nameStart), object.size()))
+                .map(object -> new StoredFile(
+                        new S3Folder(bucket, key.substring(0, nameStart)), key.substring(nameStart), object.size()))
                 .findFirst();
     }
 
     /** Returns a local file. */
     public static StoredFile file(Path path) throws IOException {
-        return new StoredFile(new LocalFolder(path.toAbsolutePath().getParent()), path.getFileName().toString(), Files.size(path));
+        return new StoredFile(
+                new LocalFolder(path.toAbsolutePath().getParent()),
+                path.getFileName().toString(),
+                Files.size(path));
     }
 
     private static Matcher parse(String location) {

@@ -1,7 +1,8 @@
 package io.slotkeeper.cli.storage;
 
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+
 /**
  * How to reach object storage.
  *

@@ -1,21 +1,22 @@
 package io.slotkeeper.cli.backup;
 
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.stream.IntStream;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
-import io.slotkeeper.cli.storage.Folder;
-import java.time.Instant;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.slotkeeper.cli.storage.LocalFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.cli.storage.Folder;
+import io.slotkeeper.cli.storage.LocalFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BackupShelfTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
@@ -50,7 +51,8 @@ class BackupShelfTest {
         Files.setPosixFilePermissions(directory, open);
         Path other = Files.createFile(directory.resolve("dump.rdb"));
 
-        assertThatThrownBy(() -> FolderTarget.open(new LocalFolder(directory))).hasMessageContaining("holds other files");
+        assertThatThrownBy(() -> FolderTarget.open(new LocalFolder(directory)))
+                .hasMessageContaining("holds other files");
 
         assertThat(Files.getPosixFilePermissions(directory)).isEqualTo(open);
         assertThat(other).exists();
@@ -101,9 +103,11 @@ class BackupShelfTest {
 
     @Test
     void failedBackupFreesItsSpace() throws IOException {
-        try (FolderTarget target = FolderTarget.open(new LocalFolder(directory)); BackupTarget.Rdb rdb = target.begin("s1", 1, 0)) {
+        try (FolderTarget target = FolderTarget.open(new LocalFolder(directory));
+                BackupTarget.Rdb rdb = target.begin("s1", 1, 0)) {
             rdb.write(new byte[1000]);
-            assertThat(Files.getPosixFilePermissions(directory.resolve("s1.rdb"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(Files.getPosixFilePermissions(directory.resolve("s1.rdb")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
 
         assertThat(contents()).containsExactly(directory.resolve(FolderTarget.UNFINISHED));
@@ -111,6 +115,7 @@ class BackupShelfTest {
 
     @Test
     void archiveBuffersDoNotGrowWithTheShardCount() {
-        assertThat(IntStream.rangeClosed(1, 1000).mapToLong(shards -> (long) shards * ArchiveTarget.partBytes(shards))).allMatch(total -> total <= 64 << 20);
+        assertThat(IntStream.rangeClosed(1, 1000).mapToLong(shards -> (long) shards * ArchiveTarget.partBytes(shards)))
+                .allMatch(total -> total <= 64 << 20);
     }
 }

@@ -19,7 +19,8 @@ class AclFileTest {
                 .containsExactly(
                         new AclFile.User(3, "app", "reset on #" + HASH + " ~app:* +@all"),
                         new AclFile.User(4, "idle", "reset -@all"),
-                        new AclFile.User(5, "two", "reset on #" + HASH + " !" + HASH + " -@all (~a +get) ( %R~b +set )"));
+                        new AclFile.User(
+                                5, "two", "reset on #" + HASH + " !" + HASH + " -@all (~a +get) ( %R~b +set )"));
     }
 
     @ParameterizedTest

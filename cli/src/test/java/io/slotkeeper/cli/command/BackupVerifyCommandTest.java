@@ -1,20 +1,20 @@
 package io.slotkeeper.cli.command;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import io.slotkeeper.cli.CommandRun;
-import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import java.nio.file.Path;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
-import io.slotkeeper.cli.output.Json;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.cli.CommandRun;
+import io.slotkeeper.cli.output.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupVerifyCommandTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/0.2.0/backup-redis-7.0");
@@ -67,17 +67,21 @@ class BackupVerifyCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "0-99,8192-16383 | 8192-16383 | no RDB for the slots 0-99",
-        "0-99,8192-16383 | 0-100,8192-16383 | slots 100 twice",
-        "0-99,8192-16383 | x | slots of s2 are invalid",
-        "s2.rdb | ../s2.rdb | outside the backup",
-        "\"files\" | \"other\" | an entry is incomplete",
-        "\"app\" : \" | \"app\" : | not the expected JSON"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0-99,8192-16383 | 8192-16383 | no RDB for the slots 0-99",
+                "0-99,8192-16383 | 0-100,8192-16383 | slots 100 twice",
+                "0-99,8192-16383 | x | slots of s2 are invalid",
+                "s2.rdb | ../s2.rdb | outside the backup",
+                "\"files\" | \"other\" | an entry is incomplete",
+                "\"app\" : \" | \"app\" : | not the expected JSON"
+            })
     void findsADamagedManifest(String original, String replacement, String cause) throws IOException {
         copyGolden();
-        file("manifest.json", Files.readString(directory.resolve("manifest.json")).replace(original, replacement));
+        file(
+                "manifest.json",
+                Files.readString(directory.resolve("manifest.json")).replace(original, replacement));
 
         assertRefused(verify(directory), cause);
     }
@@ -88,7 +92,9 @@ class BackupVerifyCommandTest {
 
         assertRefused(verify(file("preamble.aof", RDB + COMMAND)), "does not replay AOFs");
         assertRefused(verify(file("plain.aof", COMMAND)), "does not replay AOFs");
-        assertRefused(verify(file("appendonly.aof.manifest", "file appendonly.aof.1.base.rdb seq 1 type b\n")), "does not replay AOFs");
+        assertRefused(
+                verify(file("appendonly.aof.manifest", "file appendonly.aof.1.base.rdb seq 1 type b\n")),
+                "does not replay AOFs");
         assertRefused(verify(file("appendonly.aof.1.base.rdb", RDB)), "does not replay AOFs");
         assertRefused(verify(directory), "does not replay AOFs");
     }
@@ -103,7 +109,8 @@ class BackupVerifyCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gs://bucket/x", "https://user:made-up@localhost/x", "s3://key:made-up@bucket/x", "s3:/bucket"})
+    @ValueSource(
+            strings = {"gs://bucket/x", "https://user:made-up@localhost/x", "s3://key:made-up@bucket/x", "s3:/bucket"})
     void urlIsNeverTakenForAPath(String url) {
         CommandRun run = CommandRun.of("backup", "--to", url);
 

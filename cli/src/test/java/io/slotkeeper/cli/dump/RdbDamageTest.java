@@ -120,7 +120,8 @@ class RdbDamageTest {
 
         assertThat(withPayloads - before).isLessThan(20L * MIB);
         assertThat(withoutPayloads - withPayloads).isLessThan(MIB);
-        assertThat(Arrays.mismatch(keys.get(0).payload(), payload(6, 0, string))).isEqualTo(-1);
+        assertThat(Arrays.mismatch(keys.get(0).payload(), payload(6, 0, string)))
+                .isEqualTo(-1);
         assertThat(keys.get(1).payload()).isEqualTo(payload(6, 0, "v"));
     }
 }

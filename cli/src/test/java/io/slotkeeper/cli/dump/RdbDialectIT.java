@@ -70,7 +70,9 @@ class RdbDialectIT {
                 continue;
             }
             boolean refused = isRefused(name, target);
-            assertThat(dialect.obstacle(withoutPayloads.get(i)).isPresent()).as(name).isEqualTo(refused);
+            assertThat(dialect.obstacle(withoutPayloads.get(i)).isPresent())
+                    .as(name)
+                    .isEqualTo(refused);
             assertThat(dialect.loss(withoutPayloads.get(i)).isPresent())
                     .as(name)
                     .isEqualTo(name.equals("idempotent") && dialect.redisVersion() < 13);

@@ -45,7 +45,15 @@ class RdbFileTest {
     @Test
     void moduleValuesAndMandatoryMetadataNeedAModule() throws IOException {
         byte[] file = rdb(
-                "REDIS0014", KEY, RdbSamples.METADATA, KEY, RdbSamples.MANDATORY_METADATA, KEY, 7, "m", RdbSamples.MODULE);
+                "REDIS0014",
+                KEY,
+                RdbSamples.METADATA,
+                KEY,
+                RdbSamples.MANDATORY_METADATA,
+                KEY,
+                7,
+                "m",
+                RdbSamples.MODULE);
 
         assertThat(keys(file, false)).extracting(DumpedKey::needsModule).containsExactly(false, false, true, true);
     }

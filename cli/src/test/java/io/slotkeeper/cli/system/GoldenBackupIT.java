@@ -69,7 +69,11 @@ class GoldenBackupIT {
                 RedisProbe redis = cluster.probe(cluster.primary("s1"))) {
             restoreAndVerify(cluster, redis, "backup-redis-7.0");
             assertThat(redis.command("FCALL", "answer", "0")).isEqualTo(42L);
- assertThat(cluster.rest().get("/v1/declared").at("/functions/0/code").asText()).startsWith("#!lua name=golden\n");
+            assertThat(cluster.rest()
+                            .get("/v1/declared")
+                            .at("/functions/0/code")
+                            .asText())
+                    .startsWith("#!lua name=golden\n");
         }
     }
 

@@ -1,31 +1,32 @@
 package io.slotkeeper.cli.system;
 
-import java.util.Set;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.IntStream;
-import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.Random;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import redis.clients.jedis.RedisClusterClient;
-import io.slotkeeper.cli.output.Json;
-import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.core.sync.RequestBody;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.cli.CommandRun;
-import org.junit.jupiter.api.io.TempDir;
+import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import io.slotkeeper.testkit.RedisProbe;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import java.nio.charset.StandardCharsets;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.RedisClusterClient;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Recovery paths of backup and restore, on a cluster of two shards that each test leaves empty. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -68,7 +69,9 @@ class RestoreIT {
     }
 
     private long keyCount() {
-        return cluster.shards().stream().mapToLong(shard -> (Long) at(shard, "DBSIZE")).sum();
+        return cluster.shards().stream()
+                .mapToLong(shard -> (Long) at(shard, "DBSIZE"))
+                .sum();
     }
 
     /** Writes values that cannot be compressed. */
@@ -96,7 +99,8 @@ class RestoreIT {
     /** An RDB of version 3 with one key. The prefix may hold an expiry time. */
     private String rdb(String file, String prefix, char key, char value) throws IOException {
         String content = "REDIS0003\376\000" + prefix + "\000\001" + key + "\001" + value + "\377";
-        return Files.writeString(temporary.resolve(file), content, StandardCharsets.ISO_8859_1).toString();
+        return Files.writeString(temporary.resolve(file), content, StandardCharsets.ISO_8859_1)
+                .toString();
     }
 
     @Test
@@ -168,7 +172,8 @@ class RestoreIT {
     @ValueSource(strings = {"--resume", "--match=*"})
     void interruptedRestoreContinuesWithItsOwnBackupAndDeclarations(String flag) throws IOException {
         String user = flag.equals("--resume") ? "resumed" : "matched";
-        // These values are small in the RDB and large in memory, so the restore passes its checks and then fills a node.
+        // These values are small in the RDB and large in memory, so the restore passes its checks and then fills a
+        // node.
         IntStream.range(0, 200).forEach(i -> redis.set("key" + i, "x".repeat(200_000)));
         succeed("backup", "--to", backup);
         declareInManifest("users", user, "on nopass +ping");
@@ -200,7 +205,9 @@ class RestoreIT {
     void expiredKeyIsNotCountedAndReplacesNothing() throws IOException {
         redis.set("a", "live");
 
-        JsonNode result = succeed("restore", rdb("old.rdb", "\375\001\000\000\000", 'a', '1'), "--match=*", "--replace", "-ojson").json();
+        JsonNode result = succeed(
+                        "restore", rdb("old.rdb", "\375\001\000\000\000", 'a', '1'), "--match=*", "--replace", "-ojson")
+                .json();
 
         assertThat(result.path("restored").asInt()).isZero();
         assertThat(result.path("expired").asInt()).isEqualTo(1);
@@ -223,7 +230,9 @@ class RestoreIT {
         Path password = Files.writeString(temporary.resolve("password"), "made-up");
         succeed("users", "set", "secretive", "--rules=+ping", "--password-file=" + password);
 
-        assertThat(succeed("backup", "--to", backup, "-ojson").out()).contains("secretive").doesNotContainPattern("#[0-9a-f]{64}");
+        assertThat(succeed("backup", "--to", backup, "-ojson").out())
+                .contains("secretive")
+                .doesNotContainPattern("#[0-9a-f]{64}");
         assertThat(Path.of(backup, "manifest.json")).content().containsPattern("#[0-9a-f]{64}");
     }
 
@@ -241,9 +250,17 @@ class RestoreIT {
 
             List<String> keys = s3.keys("nightly/");
             assertThat(keys).hasSize(3).noneMatch(key -> key.contains("2020-"));
-            assertThat(s3.client().listMultipartUploads(list -> list.bucket(S3Server.BUCKET)).uploads()).isEmpty();
-            assertThat(CommandRun.of(s3.environment(), "backup", "verify", series).out()).contains("is intact: 40 keys");
-            assertThat(CommandRun.of(s3.environment(), "backup", "verify", "s3://" + S3Server.BUCKET + "/" + keys.get(1)).out()).contains("in 1 RDBs");
+            assertThat(s3.client()
+                            .listMultipartUploads(list -> list.bucket(S3Server.BUCKET))
+                            .uploads())
+                    .isEmpty();
+            assertThat(CommandRun.of(s3.environment(), "backup", "verify", series)
+                            .out())
+                    .contains("is intact: 40 keys");
+            assertThat(CommandRun.of(
+                                    s3.environment(), "backup", "verify", "s3://" + S3Server.BUCKET + "/" + keys.get(1))
+                            .out())
+                    .contains("in 1 RDBs");
             atPrimaries("FLUSHALL");
             succeedWith(s3, "restore", series);
             assertThat(keyCount()).isEqualTo(40);
@@ -253,12 +270,18 @@ class RestoreIT {
     }
 
     private static void leaveKilledBackup(S3Server s3, String prefix) {
-        s3.client().putObject(put -> put.bucket(S3Server.BUCKET).key(prefix + "unfinished"), RequestBody.fromString("killed"));
-        s3.client().createMultipartUpload(create -> create.bucket(S3Server.BUCKET).key(prefix + "s1.rdb"));
+        s3.client()
+                .putObject(
+                        put -> put.bucket(S3Server.BUCKET).key(prefix + "unfinished"),
+                        RequestBody.fromString("killed"));
+        s3.client()
+                .createMultipartUpload(create -> create.bucket(S3Server.BUCKET).key(prefix + "s1.rdb"));
     }
 
     private static void assertRefusals(S3Server s3, String series) {
-        assertThat(CommandRun.of(s3.environment(), "backup", "--to", "s3://absent/x").err()).contains("the bucket absent does not exist");
+        assertThat(CommandRun.of(s3.environment(), "backup", "--to", "s3://absent/x")
+                        .err())
+                .contains("the bucket absent does not exist");
         Map<String, String> wrongSecret = new HashMap<>(s3.environment());
         wrongSecret.put("AWS_SECRET_ACCESS_KEY", "wrong-secret");
         CommandRun refused = CommandRun.of(wrongSecret, "backup", "verify", series);

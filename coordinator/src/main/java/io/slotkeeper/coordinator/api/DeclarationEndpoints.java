@@ -46,7 +46,9 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
                 .put("name", name)
                 .put(
                         "rules",
-                        words(rules, false).filter(word -> !word.startsWith("!")).collect(Collectors.joining(" ")))
+                        words(rules, false)
+                                .filter(word -> !word.startsWith("!"))
+                                .collect(Collectors.joining(" ")))
                 .put("passwords", words(rules, true).count()));
         ArrayNode settings = json.putArray("settings");
         declared.of(Declared.SETTING)

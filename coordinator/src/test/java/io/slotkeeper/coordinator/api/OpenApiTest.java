@@ -221,7 +221,11 @@ class OpenApiTest {
         check("post", path, post(path, "{\"setting\":\"save\",\"value\":\"\"}"), 200);
         check("post", path, post(path, "{\"setting\":\"save\",\"remove\":true}"), 200);
         check("post", path, post(path, "{\"function\":\"f\",\"code\":\"#!lua name=f\"}"), 200);
-        check("post", path + "/check", post(path + "/check", "{\"setting\":\"a\",\"value\":\"1\",\"force\":true}"), 200);
+        check(
+                "post",
+                path + "/check",
+                post(path + "/check", "{\"setting\":\"a\",\"value\":\"1\",\"force\":true}"),
+                200);
         for (String wrong : List.of(
                 "{}",
                 "{\"user\":\"a\",\"setting\":\"b\",\"value\":\"\"}",

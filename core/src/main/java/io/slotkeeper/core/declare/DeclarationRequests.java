@@ -41,9 +41,9 @@ final class DeclarationRequests {
     }
 
     void requested(long id, MaintenanceRequest.Declare request) {
-        Optional<Result.Refused> refusal = clusterRefusal().or(() -> DeclarationRules.nameComplaint(
-                        request.name(), declared())
-                .map(DeclarationRequests::refused));
+        Optional<Result.Refused> refusal = clusterRefusal()
+                .or(() -> DeclarationRules.nameComplaint(request.name(), declared())
+                        .map(DeclarationRequests::refused));
         if (refusal.isPresent()) {
             refuse(id, refusal.get());
             return;
@@ -51,7 +51,8 @@ final class DeclarationRequests {
         List<Node> up = agents.up();
         boolean needsNodes = isUndeclaredUser(request)
                 || (request.dryRun() && setsUser(request))
-                || (needsMemoryCheck(request) && !declared().value(request.name()).equals(request.value()));
+                || (needsMemoryCheck(request)
+                        && !declared().value(request.name()).equals(request.value()));
         if (!needsNodes) {
             decide(id, request, up, Map.of());
             return;
@@ -104,7 +105,8 @@ final class DeclarationRequests {
         return MemoryRules.concerns(request.name()) && request.value().isPresent() && !request.force();
     }
 
-    private void decide(long id, MaintenanceRequest.Declare request, List<Node> up, Map<NodeId, NodeInventory> answers) {
+    private void decide(
+            long id, MaintenanceRequest.Declare request, List<Node> up, Map<NodeId, NodeInventory> answers) {
         String name = request.name();
         String present = declared().value(name).orElse("");
         if (isUndeclaredUser(request)) {
@@ -144,8 +146,9 @@ final class DeclarationRequests {
             return Optional.empty();
         }
         if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(present, value.orElseThrow())) {
-            return Optional.of(Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid"
-                    + " beside a new one: give the applications the password first, then set it without an overlap");
+            return Optional.of(
+                    Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid"
+                            + " beside a new one: give the applications the password first, then set it without an overlap");
         }
         return DeclarationRules.valueComplaint(request.name(), value.orElse(""), declared());
     }

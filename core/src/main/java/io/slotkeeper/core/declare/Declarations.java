@@ -102,7 +102,8 @@ public final class Declarations {
                 return;
             }
             Optional<String> risk = changed.entrySet().stream()
-                    .flatMap(each -> MemoryRules.risk(each.getKey(), each.getValue(), context.state(), answers).stream())
+                    .flatMap(
+                            each -> MemoryRules.risk(each.getKey(), each.getValue(), context.state(), answers).stream())
                     .findFirst();
             if (risk.isPresent()) {
                 revert(node, changed, " The change is not adopted: " + risk.get() + ".");
@@ -164,7 +165,10 @@ public final class Declarations {
                 agreement -> agreement.ifPresent(found -> {
                     untold = List.of();
                     found.alike().entrySet().stream()
-                            .limit(Math.max(0, DeclarationRules.MAX_DECLARATIONS - declared().values().size()))
+                            .limit(Math.max(
+                                    0,
+                                    DeclarationRules.MAX_DECLARATIONS
+                                            - declared().values().size()))
                             .forEach(each -> adopted.put(each.getKey(), each.getValue()));
                 }));
     }

@@ -95,8 +95,9 @@ public final class MemoryRules {
         String unit = value.matches("[0-9]+") ? " (a number without a unit means bytes)" : "";
         return fits(used, limit)
                 ? Optional.empty()
-                : Optional.of(node + " uses " + size(used) + ", so a maxmemory of " + size(limit) + unit
-                        + " would make it " + usage.policy().map(MemoryRules::effect).orElse("evict keys"));
+                : Optional.of(
+                        node + " uses " + size(used) + ", so a maxmemory of " + size(limit) + unit + " would make it "
+                                + usage.policy().map(MemoryRules::effect).orElse("evict keys"));
     }
 
     private static Optional<String> policyRisk(String value, String node, Usage usage) {

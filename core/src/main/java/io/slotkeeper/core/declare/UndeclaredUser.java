@@ -53,7 +53,8 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
                 .flatMap(other -> refused(
                         RefusalCode.DECLARATION_REFUSED,
                         "the nodes disagree about " + label + ", which is not declared yet: " + difference(first, other)
-                                + ". To replace it on all nodes, " + DEFINE_IT + ", and start the rules with on or off"));
+                                + ". To replace it on all nodes, " + DEFINE_IT
+                                + ", and start the rules with on or off"));
     }
 
     /** The rules that the request is merged into; empty for a new user. Valid only if there is no refusal. */

@@ -113,8 +113,9 @@ final class UserRules {
                     "the rules have " + rules.length() + " characters; write at most " + LONGEST + ", in one line");
         }
         // The first word of a selector starts with its parenthesis.
-        List<String> words =
-                words(rules).stream().map(word -> word.replaceFirst("^\\(+", "")).toList();
+        List<String> words = words(rules).stream()
+                .map(word -> word.replaceFirst("^\\(+", ""))
+                .toList();
         if (words.stream().anyMatch(word -> word.startsWith(">") || word.startsWith("<"))) {
             return Optional.of(
                     "a password stands in the rules in clear; give its SHA-256 as #… , or leave that to `slotkeeper"

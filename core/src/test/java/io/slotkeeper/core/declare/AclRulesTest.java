@@ -68,7 +68,8 @@ class AclRulesTest {
 
     @Test
     void selectorsAreReplayableUnlessAPatternSeemsToCloseThem() {
-        assertThat(AclRules.isReplayable("on ~x) -@all (~a -@all +get) (-@all)")).isTrue();
+        assertThat(AclRules.isReplayable("on ~x) -@all (~a -@all +get) (-@all)"))
+                .isTrue();
         assertThat(AclRules.isReplayable("on -@all (~a) -@all +get)")).isFalse();
     }
 

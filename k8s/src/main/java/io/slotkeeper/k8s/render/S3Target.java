@@ -61,8 +61,10 @@ record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
         Volume volume = Pods.secret(CA_VOLUME, s3.caSecretName());
         // A Secret of cert-manager also holds the server's private key, which the pod must not see.
         volume.getSecret()
-                .setItems(List.of(
-                        new KeyToPathBuilder().withKey(CA_FILE).withPath(CA_FILE).build()));
+                .setItems(List.of(new KeyToPathBuilder()
+                        .withKey(CA_FILE)
+                        .withPath(CA_FILE)
+                        .build()));
         return List.of(volume);
     }
 
