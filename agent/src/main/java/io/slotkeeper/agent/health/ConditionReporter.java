@@ -44,6 +44,7 @@ public final class ConditionReporter {
     private final SideConnection side;
     private final AdmissionProbe admission;
     private final PauseProbe pause;
+    private final ImportProbe imports;
     private final BootGuardWatch boot;
     private final Supplier<AgentIdentity> identity;
     private final DeclaredKeeper declared;
@@ -73,6 +74,7 @@ public final class ConditionReporter {
         this.side = new SideConnection(vertx, options);
         this.admission = new AdmissionProbe(vertx, options);
         this.pause = new PauseProbe(side);
+        this.imports = new ImportProbe(node);
         this.boot = new BootGuardWatch(side, node.process(), settings);
         this.identity = identity;
     }
@@ -108,7 +110,8 @@ public final class ConditionReporter {
             readNanos = System.nanoTime();
             node.run(ConditionQuestions.BELONGINGS).onSuccess(this::belongings);
         }
-        node.run(ConditionQuestions.OBSTACLES)
+        imports.check(now.view())
+                .compose(checked -> node.run(ConditionQuestions.OBSTACLES))
                 .onSuccess(replies -> tell(server, obstacle(server, replies)))
                 .onComplete(done -> asking = false);
     }
@@ -142,6 +145,7 @@ public final class ConditionReporter {
         NodeCondition condition =
                 declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
                         .withUserRules(userRules)
+                        .withImport(imports.found(System.nanoTime()))
                         .withProcess(server.release(), boot.guard()));
         long now = System.nanoTime();
         if (!told.equals(Optional.of(condition)) || now - toldNanos > TELL_NANOS || now - startedNanos < NEW_NANOS) {

@@ -12,6 +12,7 @@ import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.importer.Databases;
 import io.slotkeeper.cli.importer.Import;
 import io.slotkeeper.cli.importer.ImportOptions;
+import io.slotkeeper.cli.importer.ImportPlan;
 import io.slotkeeper.cli.importer.SourceAddress;
 import io.slotkeeper.testkit.ClusterView;
 import io.slotkeeper.testkit.FreePorts;
@@ -93,7 +94,7 @@ public final class ImportBench {
                             progress),
                     new RestoreTarget(cluster.client(), BackupBench.OPEN));
             running.cutOver();
-            Import.Result result = running.run(false);
+            Import.Result result = running.run(ImportPlan.FRESH);
             long to = System.nanoTime();
             progress.accept("comparing");
             long missing = load.missingAt(cluster.addresses());

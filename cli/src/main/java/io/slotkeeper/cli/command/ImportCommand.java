@@ -7,13 +7,11 @@ import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.importer.Databases;
 import io.slotkeeper.cli.importer.Import;
 import io.slotkeeper.cli.importer.ImportOptions;
+import io.slotkeeper.cli.importer.ImportPlan;
 import io.slotkeeper.cli.importer.SourceAddress;
 import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Terminal;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +31,8 @@ import picocli.CommandLine.TypeConversionException;
         name = "import",
         description =
                 "Copies a running server, Sentinel group or cluster into this empty cluster, follows its changes, and cuts"
-                        + " over when Enter is pressed: the source then refuses writes, and the command ends when the last of"
-                        + " them is here.")
+                        + " over when you confirm: the source then refuses writes, and the command exits when the last write"
+                        + " has arrived.")
 public final class ImportCommand extends ClientCommand {
     @Parameters(
             paramLabel = "SOURCE",
@@ -45,7 +43,7 @@ public final class ImportCommand extends ClientCommand {
     @Option(
             names = "--cut-over",
             fallbackValue = "true",
-            description = "Cut over as soon as all is here, without waiting for Enter.")
+            description = "Cut over as soon as all is here, without waiting for a confirmation.")
     boolean cutOver;
 
     @Option(
@@ -54,6 +52,27 @@ public final class ImportCommand extends ClientCommand {
             description = "Go on with an import that has ended in the middle. Keys that the source does not have are"
                     + " deleted.")
     boolean resume;
+
+    @Option(
+            names = "--accept-data-loss",
+            fallbackValue = "true",
+            description = "With --resume: follow the source although it may have lost data that was already imported."
+                    + " That data is deleted from the cluster.")
+    boolean acceptDataLoss;
+
+    @Option(
+            names = "--verify",
+            fallbackValue = "true",
+            description = "Compare type, TTL and content of all keys before the cut-over, and do not cut over if any"
+                    + " differ. On a cluster that already holds keys: only compare.")
+    boolean verify;
+
+    @Option(
+            names = "--match",
+            paramLabel = "PATTERN",
+            description = "Import only keys whose names in the source match this glob pattern, as in SCAN. The"
+                    + " cut-over still makes the whole source refuse writes.")
+    String match;
 
     @Option(
             names = "--database",
@@ -86,31 +105,52 @@ public final class ImportCommand extends ClientCommand {
             throw new ParameterException(
                     spec.commandLine(), directory + " is no directory that can be written to; name one by --buffer.");
         }
+        if (acceptDataLoss && !resume) {
+            throw new ParameterException(spec.commandLine(), "--accept-data-loss needs --resume.");
+        }
         ImportOptions options = new ImportOptions(
                 source,
                 sourceOptions.access(source.tls()),
-                chosen(),
+                match == null ? chosen() : chosen().matching(match),
                 Optional.ofNullable(sourceOptions.sentinelName),
                 sourceOptions.managed(),
                 directory,
                 terminal::message);
         Import running = new Import(options, target(client));
+        Optional<String> compared =
+                verify && !cutOver && !resume ? output.ask(terminal, running::compareOnly) : Optional.empty();
+        if (compared.isPresent()) {
+            terminal.line(output.json() ? Json.write(Map.of("verified", compared.get())) : compared.get());
+            return;
+        }
         if (cutOver) {
             running.cutOver();
         } else {
-            terminal.message("Press Enter to cut over, now or later.");
-            awaitEnter(running);
+            CutOverPrompt.onStandardInput(terminal::message).start(running::cutOver);
         }
-        Import.Result result = output.ask(terminal, () -> running.run(resume));
+        print(terminal, output.ask(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
+    }
+
+    private void print(Terminal terminal, Import.Result result) {
         if (output.json()) {
-            terminal.line(Json.write(Map.of("copied", result.keys(), "pauseMillis", result.pauseMillis())));
-        } else {
-            terminal.line(String.format(
-                    Locale.ROOT,
-                    "Cut over: all is here. Nobody took writes for %.1f ms; %s refuses them from now on.",
-                    result.pauseMillis(),
-                    source));
+            terminal.line(Json.write(Map.of(
+                    "copied", result.keys(),
+                    "pauseMillis", result.pauseMillis(),
+                    "keys", result.present(),
+                    "fenced", result.fenced())));
+            return;
         }
+        String fence = result.fenced().isEmpty()
+                ? source + " was not fenced: keep its writers stopped."
+                : String.format(
+                        Locale.ROOT,
+                        "Writes were paused for %.1f ms; %s refuses them from now on. To roll back, run CONFIG SET"
+                                + " min-replicas-to-write 0 on %s.",
+                        result.pauseMillis(),
+                        source,
+                        String.join(", ", result.fenced()));
+        terminal.line("Cut over: " + (match == null ? "all is here" : "all matching keys are here") + " ("
+                + result.present() + " keys in the cluster). " + fence);
     }
 
     private RestoreTarget target(CoordinatorClient client) {
@@ -132,25 +172,6 @@ public final class ImportCommand extends ClientCommand {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--database: " + e.getMessage() + ".", e);
         }
-    }
-
-    /** At the end of the input, as without a terminal, there is nobody to ask for it. */
-    private static void awaitEnter(Import running) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        if (new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine()
-                                != null) {
-                            running.cutOver();
-                        }
-                    } catch (IOException e) {
-                        // As at the end of the input.
-                        return;
-                    }
-                },
-                "enter");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** Says what is wrong without a password that may be in the address. */

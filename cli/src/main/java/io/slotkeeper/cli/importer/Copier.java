@@ -18,22 +18,62 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Makes keys of the cluster what they are at one server of the source at this moment. Used by one thread. */
-record Copier(RestoreTarget target, Databases databases, SourceReader source, Intake intake, LargeKeys large)
-        implements Closeable {
+final class Copier implements KeyReader.Receiver, Closeable {
     private static final long PAUSE_MILLIS = 100;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    void copy(Collection<SourceKey> keys) throws IOException, InterruptedException {
-        source.read(keys.stream().filter(key -> !large.contains(key)).toList(), this::put);
-        for (SourceKey key :
-                keys.stream().filter(large::contains).filter(source::owns).toList()) {
-            large.copiedAt(key, source.readExactly(key, this::put));
-        }
+    private final RestoreTarget target;
+    private final Databases databases;
+    private final SourceReader source;
+    private final KeyReader reader;
+    private final LargeKeys large;
+    private final Intake intake;
+    private volatile Set<SourceKey> stale = Set.of();
+
+    Copier(ImportContext context, SourceReader source, LargeKeys large) {
+        this.target = context.target();
+        this.databases = context.databases();
+        this.source = source;
+        this.reader = new KeyReader(source);
+        this.large = large;
+        this.intake = new Intake(context, large);
     }
 
-    private void put(SourceKey key, KeyState state) throws IOException {
-        large.seen(key, state);
+    /** Applies changes and waits until they are in the cluster. Large keys that are not due yet stay stale. */
+    void apply(List<Replay> replays, Collection<SourceKey> changed) throws IOException, InterruptedException {
+        for (Replay replay : replays) {
+            intake.replay(replay);
+        }
+        List<SourceKey> small = new ArrayList<>();
+        for (SourceKey key : changed) {
+            if (!large.invalidate(key)) {
+                small.add(key);
+            }
+        }
+        copy(small);
+        copy(large.due());
+        settle();
+        stale = large.stale();
+    }
+
+    /** The large keys that were stale after the last {@link #apply}. May be called on any thread. */
+    Set<SourceKey> staleKeys() {
+        return stale;
+    }
+
+    private void copy(Collection<SourceKey> keys) throws IOException, InterruptedException {
+        reader.read(keys, this);
+    }
+
+    @Override
+    public void onValue(SourceKey key, KeyState state, long offset, long costNanos) throws IOException {
+        large.onCopy(key, state.payload().length, state.expiresAtMillis() != 0, offset, costNanos);
         intake.put(key, state);
+    }
+
+    @Override
+    public void onGroupEnd(List<SourceKey> keys, long offset) {
+        keys.forEach(key -> large.mayContain(key, offset));
     }
 
     /** Waits until all that was given to the cluster is there. */
@@ -71,7 +111,7 @@ record Copier(RestoreTarget target, Databases databases, SourceReader source, In
         }
         List<SourceKey> inside = new ArrayList<>();
         for (SourceKey key : keys) {
-            if (slots.contains(KeySlot.of(databases.nameOf(key)))) {
+            if (source.owns(key) && slots.contains(KeySlot.of(databases.nameOf(key)))) {
                 inside.add(key);
             }
         }
@@ -87,7 +127,8 @@ record Copier(RestoreTarget target, Databases databases, SourceReader source, In
             for (ShardMap.Shard shard : shards) {
                 if (shard.slots().intersects(swept)) {
                     target.patiently(() -> {
-                        sweep(shard, swept);
+                        // A key that the source lacks is read again, since it may have come back meanwhile.
+                        scanCluster(target, shard, swept, databases, keys -> copy(source.absent(keys)));
                         return null;
                     });
                 }
@@ -97,7 +138,10 @@ record Copier(RestoreTarget target, Databases databases, SourceReader source, In
         }
     }
 
-    private void sweep(ShardMap.Shard shard, SlotSet slots) throws IOException, InterruptedException {
+    /** Lists the keys that a shard holds in these slots, by their names in the source. */
+    static void scanCluster(
+            RestoreTarget target, ShardMap.Shard shard, SlotSet slots, Databases databases, SourceReader.KeyPages pages)
+            throws IOException, InterruptedException {
         try (NodeLink link = target.open(shard)) {
             String cursor = "0";
             do {
@@ -109,8 +153,7 @@ record Copier(RestoreTarget target, Databases databases, SourceReader source, In
                         .map(databases::keyOf)
                         .flatMap(Optional::stream)
                         .toList();
-                // Read again, since it may have come back meanwhile.
-                copy(source.absent(here));
+                pages.take(here);
                 cursor = page.get(0).text();
             } while (!cursor.equals("0"));
         }

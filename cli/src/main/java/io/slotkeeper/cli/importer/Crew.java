@@ -1,35 +1,34 @@
 package io.slotkeeper.cli.importer;
 
 import io.slotkeeper.cli.backup.RestoreFailure;
-import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** One follower for each server of the source, each with a thread of its own. */
 final class Crew implements Closeable {
     private static final long END_MILLIS = TimeUnit.SECONDS.toMillis(70);
 
-    private final ImportOptions options;
-    private final RestoreTarget target;
-    private final AtomicLong keys;
+    private final ImportContext context;
+    private final SourceServers servers;
     private final List<SourceNode> nodes;
     private final List<Follower> followers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private boolean closed;
 
-    /** Nobody works yet. */
-    Crew(ImportOptions options, RestoreTarget target, AtomicLong keys, List<SourceNode> nodes) {
-        this.options = options;
-        this.target = target;
-        this.keys = keys;
-        this.nodes = nodes;
+    /** Starts no thread yet. */
+    Crew(ImportContext context, SourceServers servers) {
+        this.context = context;
+        this.servers = servers;
+        this.nodes = servers.nodes();
     }
 
     /** @param rest whether the cluster may hold keys that the source does not have */
@@ -47,14 +46,13 @@ final class Crew implements Closeable {
 
     private Follower follower(SourceNode node, boolean rest) throws IOException, InterruptedException {
         try {
-            return new StreamFollower(options, node, target, keys, rest);
+            return new StreamFollower(context, servers, node, rest);
         } catch (RefusedByNodeException e) {
             if (e.isBusy() || !(e.isByCommand("PSYNC") || e.isByCommand("REPLCONF"))) {
                 throw e;
             }
-            options.listener()
-                    .accept(e.getMessage() + ". So its keys are listed, and its notifications say what changes.");
-            return new NoticeFollower(options, node, target, keys);
+            context.report(e.getMessage() + ". So its keys are listed, and its notifications say what changes.");
+            return new NoticeFollower(context, servers, node);
         }
     }
 
@@ -67,6 +65,8 @@ final class Crew implements Closeable {
             failure.compareAndSet(null, RestoreFailure.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            HeapGate.leave();
         }
     }
 
@@ -83,6 +83,7 @@ final class Crew implements Closeable {
 
     /** Complains when one has failed. */
     void requireAll() throws IOException {
+        servers.requireContinuous();
         Exception found = failure.get();
         if (found instanceof IOException io) {
             throw io;
@@ -107,6 +108,28 @@ final class Crew implements Closeable {
         followers.forEach(follower -> follower.copyAgain(slots));
     }
 
+    Set<SourceKey> staleKeys() {
+        Set<SourceKey> stale = new HashSet<>();
+        followers.forEach(follower -> stale.addAll(follower.staleKeys()));
+        return stale;
+    }
+
+    void hurry(boolean on) {
+        followers.forEach(follower -> follower.hurry(on));
+    }
+
+    long persistentKeys() throws IOException, InterruptedException {
+        long keys = 0;
+        for (Follower follower : followers) {
+            keys += follower.persistentKeys();
+        }
+        return keys;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
     /** Asks all servers how far they are now. */
     Checkpoint checkpoint() throws IOException, InterruptedException {
         List<Checkpoint> parts = new ArrayList<>();
@@ -119,6 +142,7 @@ final class Crew implements Closeable {
     /** Waits until nobody writes to the cluster any more. */
     @Override
     public void close() throws IOException {
+        closed = true;
         for (Follower follower : followers) {
             follower.close();
         }

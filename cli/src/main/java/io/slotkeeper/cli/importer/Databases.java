@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.importer;
 
+import io.slotkeeper.cli.backup.KeyPatterns;
 import io.slotkeeper.cli.node.KeyText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,18 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
- * Which databases of the source are taken over. A cluster has only one, so the keys of all but one of them get a prefix: {@code 3=app3:}.
+ * Which databases and keys of the source are imported. A cluster has only one, so the keys of all but one of them get a prefix: {@code 3=app3:}.
  */
 public final class Databases {
     private static final byte[] NONE = {};
 
     private final Map<Integer, byte[]> prefixes = new TreeMap<>();
     private final boolean chosen;
+    private final Optional<String> pattern;
+    private final Predicate<byte[]> matcher;
 
-    private Databases(boolean chosen) {
+    private Databases(boolean chosen, Optional<String> pattern) {
         this.chosen = chosen;
+        this.pattern = pattern;
+        this.matcher = pattern.map(KeyPatterns::matcher).orElse(name -> true);
     }
 
     /**
@@ -30,7 +36,7 @@ public final class Databases {
      * @throws IllegalArgumentException that says what is wrong with them
      */
     public static Databases parse(List<String> rules) {
-        Databases databases = new Databases(!rules.isEmpty());
+        Databases databases = new Databases(!rules.isEmpty(), Optional.empty());
         for (String rule : rules.isEmpty() ? List.of("0") : rules) {
             String[] parts = rule.strip().split("=", 2);
             if (!parts[0].matches("[0-9]{1,5}")) {
@@ -44,6 +50,22 @@ public final class Databases {
             databases.prefixes.put(Integer.valueOf(parts[0]), prefix);
         }
         return databases;
+    }
+
+    /** Returns a copy that selects only keys whose names in the source match a glob pattern. */
+    public Databases matching(String glob) {
+        Databases narrowed = new Databases(chosen, Optional.of(glob));
+        narrowed.prefixes.putAll(prefixes);
+        return narrowed;
+    }
+
+    Optional<String> pattern() {
+        return pattern;
+    }
+
+    /** A marker key in the source belongs to an import into the source, and would replace the marker of this one. */
+    boolean selects(SourceKey key) {
+        return matcher.test(key.name()) && !Arrays.equals(key.name(), ImportMark.KEY);
     }
 
     Set<Integer> numbers() {

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.importer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Set;
 
 /** Copies what one server of the source holds, and keeps up with it. {@link #run} has a thread of its own; everything else is for another one. */
 interface Follower extends Closeable {
@@ -20,6 +21,15 @@ interface Follower extends Closeable {
 
     /** Has all keys of these slots copied again, since the cluster may have lost some. */
     void copyAgain(SlotSet slots);
+
+    /** The large keys whose changes are not in the cluster yet. A checkpoint does not wait for them. */
+    Set<SourceKey> staleKeys();
+
+    /** While this is set, stale keys are read without delay. */
+    void hurry(boolean on);
+
+    /** Asks the source how many keys without a TTL it has. */
+    long persistentKeys() throws IOException, InterruptedException;
 
     /** About once a second, and more often during the cut-over. */
     void tick() throws IOException, InterruptedException;

@@ -6,9 +6,12 @@ import io.slotkeeper.cli.backup.LossWatch;
 import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,154 +20,145 @@ import java.util.concurrent.atomic.AtomicLong;
  * One import.
  *
  * <pre>
- * prepare   the source's servers are found; the cluster has to be empty, or to hold what an import has left
- * copy      all that the source holds is copied; until the end the cluster has a mark that says so
- * follow    changes follow, until somebody asks for the cut-over
- * cut over  the source refuses writes, the last changes follow, the mark goes
+ * prepare   the source's servers are found; the cluster has to be empty, or to hold what an import has left ({@link Preflight})
+ * copy      all keys of the source are copied; a marker key in the cluster shows that the import is unfinished
+ * follow    changes are applied until the operator requests the cut-over
+ * verify    optional ({@link Verification})
+ * cut over  the source refuses writes, the last changes arrive, the marker is deleted ({@link CutOver})
  * </pre>
  *
- * <p>A primary of the cluster that is replaced, or restarts, may lack the last keys: those of its slots are copied again. If it is one of the
- * source, or slots move there, all is copied again.
+ * <p>A primary of the cluster that is replaced, or restarts, may lack the last keys, so its slots are copied again. If the source changes its
+ * primaries or slots, all keys are copied again, but only if it still has all that was imported ({@link SourceHistory}).
  */
 public final class Import {
     private static final long TICK_MILLIS = 50;
-    private static final long POLL_MILLIS = 1;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The source refuses writes no longer than this while the last changes follow; then it goes on. */
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The cut-over begins when changes arrive within this time. */
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** A slot of the source that is on its way has its new owner by then, unless its move is stuck. */
-    private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Within this time a source cluster names the new owner of a slot, or replaces a primary that has restarted empty. */
+    private static final long SUCCESSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final ImportOptions options;
-    private final RestoreTarget target;
+    private final ImportContext context;
     private final ImportMark mark;
     private final SourceFinder finder;
     private final SourceWatch source;
-    private final AtomicLong keys = new AtomicLong();
+    private final CutOver cutOver;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private Lag lag = new Lag();
+    private SourceServers servers;
     private Crew crew;
     private LossWatch watch;
-    private long pauseNanos;
+    private long beatNanos = System.nanoTime();
+    /** Counts the times that keys had to be copied again. Each one invalidates a verification. */
+    private int recopies;
 
     /**
-     * What has come of it.
+     * The result of a cut-over.
      *
      * @param keys how many keys and changes were copied
-     * @param pauseMillis for how long nobody took writes
+     * @param pauseMillis how long the source had refused writes when the cluster was complete
+     * @param present how many keys the cluster holds
+     * @param fenced the addresses of the servers that refuse writes now
      */
-    public record Result(long keys, double pauseMillis) {}
+    public record Result(long keys, double pauseMillis, long present, List<String> fenced) {}
 
     /** Does nothing yet. */
     public Import(ImportOptions options, RestoreTarget target) {
-        this.options = options;
-        this.target = target;
-        this.mark = new ImportMark(target, options.address());
+        this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
+        this.mark = new ImportMark(target, options.address(), options.databases().pattern());
         this.finder = new SourceFinder(options);
         this.source = new SourceWatch(finder);
+        this.cutOver = new CutOver(context, mark);
     }
 
-    /** Asks for the cut-over, as soon as all is there. On any thread. */
+    /** Requests the cut-over, which happens as soon as the cluster has caught up. May be called on any thread. */
     public void cutOver() {
         wanted.set(true);
     }
 
     /**
-     * Works until the cut-over.
+     * Compares the source with a cluster that holds keys and has no unfinished import. Changes nothing.
      *
-     * @param resume goes on with what an import has left
-     * @throws CommandFailure if it cannot go on; the text says what is there then
+     * @return a summary; empty if the cluster is not in that state
+     * @throws CommandFailure if keys differ
      */
-    public Result run(boolean resume) {
-        boolean begun = false;
+    public Optional<String> compareOnly() {
         try {
+            if (context.target().keys() == 0 || mark.exists()) {
+                return Optional.empty();
+            }
             List<SourceNode> nodes = finder.find();
-            requireOther(nodes);
-            boolean rest = prepare(resume);
-            // Not before a fence that was left is lifted: nobody could finish a move behind it.
-            requireInCharge(nodes);
-            begun = true;
-            mark.write();
-            try (LossWatch first = new LossWatch(target)) {
-                watch = first;
-                start(nodes, rest);
-                return followWhoeverServes();
+            new Preflight(context, mark).requireOtherCluster(nodes);
+            context.report("The cluster already holds keys, so nothing is imported.");
+            SourceServers compared = SourceServers.continuing(List.of(), nodes, context.options());
+            try (Verification verification = new Verification(context, compared, Verification.Progress.NONE)) {
+                verification.run();
+                return Optional.of(verification.summary());
             }
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    begun
-                            ? "The import has ended in the middle: " + e.getMessage()
-                                    + ". The cluster holds a part of the keys. When that is mended, go on with --resume."
-                            : "Nothing was imported: " + e.getMessage() + ".",
-                    e);
+            throw new CommandFailure(ExitCode.FAILED, "Verification failed: " + e.getMessage() + ".", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted.", e);
+        }
+    }
+
+    /**
+     * Runs until the cut-over.
+     *
+     * @throws CommandFailure if it cannot continue; the message describes the state of the cluster
+     */
+    public Result run(ImportPlan plan) {
+        boolean begun = false;
+        boolean done = false;
+        try {
+            Preflight.Start start = new Preflight(context, mark).check(finder.find(), plan);
+            begun = true;
+            mark.track(start.servers());
+            mark.write();
+            try (LossWatch first = new LossWatch(context.target())) {
+                watch = first;
+                start(start.servers(), start.resumed());
+                Result result = followWhoeverServes(plan.verify());
+                done = true;
+                return result;
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, explain(e, begun), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted. Go on with --resume.", e);
         } finally {
             end();
-        }
-    }
-
-    private void requireOther(List<SourceNode> nodes) throws IOException {
-        boolean same = target.shards().stream()
-                .flatMap(shard -> shard.nodes().stream())
-                .anyMatch(own -> nodes.stream()
-                        .anyMatch(node -> own.id().equals(node.address().id())));
-        if (same) {
-            throw new IOException(options.address() + " is a node of this very cluster");
-        }
-    }
-
-    private void requireInCharge(List<SourceNode> nodes) throws IOException, InterruptedException {
-        for (SourceNode node : nodes) {
-            try (SourceReader reader = new SourceReader(node, options.access())) {
-                reader.requireInCharge();
+            if (begun && !done) {
+                mark.tryWrite();
             }
         }
     }
 
-    /** @return whether the cluster holds a part already */
-    private boolean prepare(boolean resume) throws IOException, InterruptedException {
-        Optional<ImportMark.Rest> rest = mark.rest();
-        if (rest.isEmpty()) {
-            long present = target.keys();
-            if (present > 0) {
-                throw new IOException("the cluster holds " + present + " keys, and an import needs an empty one");
-            }
-            return false;
+    private static String explain(IOException failure, boolean begun) {
+        if (failure instanceof SourceHistory.DivergedException) {
+            return "The import has stopped: " + failure.getMessage() + ". The cluster may hold the only copy, so its keys"
+                    + " were left as they are. To keep them, delete the key " + ImportMark.NAME + " and use the cluster."
+                    + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
-        String former = rest.get().source();
-        if (!resume) {
-            throw new IOException("an import of " + former
-                    + " has ended in the middle, and the cluster holds a part of its keys. Go on with --resume: keys that"
-                    + " the source does not have are deleted then, whoever wrote them");
+        if (failure instanceof Verification.DifferenceException) {
+            return "No cut-over: " + failure.getMessage() + ". The source accepts writes. Run again with --resume to copy"
+                    + " all keys again.";
         }
-        if (!rest.get().fence().isEmpty()) {
-            options.listener().accept("That import ended during its cut-over: " + lift(rest.get()) + ".");
-        }
-        options.listener().accept("An import of " + former + " has ended in the middle: all is copied again.");
-        return true;
+        return begun
+                ? "The import has ended in the middle: " + failure.getMessage()
+                        + ". The cluster holds a part of the keys. When that is mended, go on with --resume."
+                : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
-    /** A server that is gone for good must not stand in the way: its successor has never been fenced. */
-    private String lift(ImportMark.Rest rest) {
-        try (SourceFence fence = SourceFence.of(rest.fence(), options.access())) {
-            fence.lift();
-            return rest.source() + " accepts writes again";
-        } catch (IOException e) {
-            return "not every server could be told to accept writes again (" + e.getMessage()
-                    + "); one that still runs needs CONFIG SET min-replicas-to-write 0";
-        }
-    }
-
-    private void start(List<SourceNode> nodes, boolean rest) throws IOException, InterruptedException {
+    private void start(SourceServers followed, boolean sweeps) throws IOException, InterruptedException {
+        servers = followed;
+        mark.track(followed);
         lag = new Lag();
-        crew = new Crew(options, target, keys, nodes);
-        crew.start(rest);
+        crew = new Crew(context, followed);
+        crew.start(sweeps);
     }
 
     private void end() {
@@ -172,33 +166,42 @@ public final class Import {
             try {
                 crew.close();
             } catch (IOException e) {
-                options.listener().accept("What had to wait cannot be closed: " + e.getMessage() + ".");
+                context.report("The buffer files cannot be closed: " + e.getMessage() + ".");
             }
         }
     }
 
     /** A server that cannot be followed any more may have a successor, or its slots another owner. */
-    private Result followWhoeverServes() throws IOException, InterruptedException {
+    private Result followWhoeverServes(boolean verify) throws IOException, InterruptedException {
         while (true) {
             try {
-                return follow();
+                return follow(verify);
             } catch (IOException e) {
-                long since = System.nanoTime();
-                while (!turnToSuccessors()) {
-                    if (!(e instanceof SourceReader.MovedException) || System.nanoTime() - since > MOVE_NANOS) {
-                        throw e;
-                    }
-                    mark.write();
-                    // Only another look shows whether the slot has arrived.
-                    TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
-                }
+                awaitSuccessors(e);
             }
         }
     }
 
-    private Result follow() throws IOException, InterruptedException {
-        long beaten = System.nanoTime();
-        long told = beaten;
+    private void awaitSuccessors(IOException failure) throws IOException, InterruptedException {
+        if (failure instanceof Verification.DifferenceException || crew.isClosed()) {
+            throw failure;
+        }
+        boolean mayHaveSuccessor = failure instanceof SourceReader.MovedException
+                || (failure instanceof SourceHistory.DivergedException
+                        && crew.nodes().get(0).clustered());
+        long since = System.nanoTime();
+        while (!turnToSuccessors()) {
+            if (!mayHaveSuccessor || System.nanoTime() - since > SUCCESSOR_NANOS) {
+                servers.requireContinuous();
+                throw failure;
+            }
+            mark.write();
+            TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        }
+    }
+
+    private Result follow(boolean verify) throws IOException, InterruptedException {
+        long reported = System.nanoTime();
         boolean complete = false;
         while (true) {
             crew.requireAll();
@@ -207,48 +210,57 @@ public final class Import {
                 lag.measure(crew);
             }
             if (copied && !complete) {
-                options.listener().accept("All that the source held is here, and changes follow.");
+                mark.write();
+                context.report("All that the source held is here, and changes follow.");
             }
             complete = copied;
-            if (wanted.get() && copied && lag.nanos() < CLOSE_NANOS) {
-                Optional<Result> result = cutOverNow();
+            if (wanted.get() && copied && lag.nanos() < CLOSE_NANOS && cutOver.isDue() && isStable()) {
+                Optional<Result> result =
+                        verify ? verifyAndCutOver() : cutOver.attempt(crew, this::isUnchanged, Optional.empty());
                 if (result.isPresent()) {
                     return result.get();
                 }
             }
-            if (System.nanoTime() - beaten > SECOND_NANOS) {
-                beat();
-                beaten = System.nanoTime();
+            beat();
+            if (System.nanoTime() - reported > REPORT_NANOS) {
+                reported = System.nanoTime();
+                context.report(progress(copied));
             }
-            if (System.nanoTime() - told > TELL_NANOS) {
-                told = System.nanoTime();
-                options.listener().accept(progress(copied));
-            }
-            // The rhythm in which people, and other imports, hear of this one.
             TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
         }
     }
 
     private String progress(boolean copied) {
-        String text = keys.get() + " keys and changes have come" + (copied ? "; " + lag + "." : ".");
+        String text = context.keys().get() + " keys and changes have come" + (copied ? "; " + lag + "." : ".");
+        int stale = crew.staleKeys().size();
         boolean waits = wanted.get() && copied && lag.nanos() >= CLOSE_NANOS;
-        return waits ? text + " The cut-over waits until that is less than half a second." : text;
+        return text
+                + (waits ? " The cut-over waits until that is less than half a second." : "")
+                + (stale > 0 ? " Large keys that will be read again by the cut-over: " + stale + "." : "");
     }
 
+    /** Does the periodic work that is due. */
     private void beat() throws IOException, InterruptedException {
-        turnToSuccessors();
-        requireNothingLost();
-        mark.write();
-        crew.tick();
+        if (System.nanoTime() - beatNanos > SECOND_NANOS) {
+            turnToSuccessors();
+            requireNothingLost();
+            mark.write();
+            crew.tick();
+            beatNanos = System.nanoTime();
+        } else {
+            mark.writeIfAdvanced();
+        }
     }
 
     /** @return whether the source has other primaries, or other slots, than those that were followed */
     private boolean turnToSuccessors() throws IOException, InterruptedException {
         Optional<List<SourceNode>> others = source.successorsOf(crew.nodes());
         if (others.isPresent()) {
-            options.listener().accept("The source has other primaries, or other slots: all is copied again.");
             end();
-            start(others.get(), true);
+            recopies++;
+            SourceServers successors = SourceServers.continuing(servers.positions(), others.get(), context.options());
+            context.report("The source has other primaries, or other slots: all is copied again.");
+            start(successors, true);
         }
         return others.isPresent();
     }
@@ -257,66 +269,80 @@ public final class Import {
     private boolean requireNothingLost() throws IOException {
         SlotSet lost = watch.lost();
         if (!lost.isEmpty()) {
-            options.listener()
-                    .accept("A primary of the cluster is new or gone, or has restarted: the slots " + lost
-                            + " are copied again.");
+            recopies++;
+            context.report("A primary of the cluster is new or gone, or has restarted: the slots " + lost
+                    + " are copied again.");
             crew.copyAgain(lost);
         }
         return lost.isEmpty();
     }
 
-    private Optional<Result> cutOverNow() throws IOException, InterruptedException {
-        // What is looked at during the pause is quicker when it was just looked at.
-        if (!requireNothingLost() || !source.confirms(crew.nodes())) {
-            if (source.isInDoubt()) {
-                // One of them may say why.
-                crew.requireInCharge();
-                source.requireAnswer();
-            }
+    private boolean isUnchanged() throws IOException {
+        return requireNothingLost() && source.confirms(crew.nodes());
+    }
+
+    /** Also warms up the checks that are repeated while the source refuses writes. */
+    private boolean isStable() throws IOException, InterruptedException {
+        if (isUnchanged()) {
+            return true;
+        }
+        if (source.isInDoubt()) {
+            // One of the servers may report the reason.
+            crew.requireInCharge();
+            source.requireAnswer();
+        }
+        return false;
+    }
+
+    /** Empty if the cut-over has to be attempted again, with a new verification. */
+    private Optional<Result> verifyAndCutOver() throws IOException, InterruptedException {
+        Supervision supervision = new Supervision();
+        try (Verification verification = new Verification(context, servers, supervision)) {
+            verification.run();
+            supervision.catchUp();
+            Optional<Result> result = cutOver.attempt(crew, this::isUnchanged, Optional.of(verification));
+            result.ifPresent(done -> context.report(verification.summary()));
+            return result;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (CancellationException e) {
+            context.report("The verification will start again, because keys are being copied again.");
             return Optional.empty();
         }
-        try (SourceFence fence = options.managed().writersStopped()
-                ? SourceFence.of(Map.of(), options.access())
-                : SourceFence.around(crew.nodes(), options.access())) {
-            mark.fences(fence.notes());
-            if (cutOverBehind(fence)) {
-                return Optional.of(new Result(keys.get(), pauseNanos / 1e6));
-            }
-        }
-        mark.fences(Map.of());
-        options.listener().accept("The cut-over has to wait: not all changes came in time. The source accepts writes.");
-        return Optional.empty();
     }
 
-    private boolean cutOverBehind(SourceFence fence) throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        boolean done = false;
-        try {
-            fence.shutFor(LONGEST_PAUSE_NANOS);
-            if (isComplete(begun) && requireNothingLost() && source.confirms(crew.nodes())) {
-                crew.requireInCharge();
-                done = fence.isShut() && mark.remove() && fence.keep();
-                pauseNanos = System.nanoTime() - begun;
-            }
-            return done;
-        } finally {
-            if (!done) {
-                fence.lift();
-            }
-        }
-    }
+    /** Keeps the import running while its thread verifies. Cancels the verification when keys are copied again. */
+    private final class Supervision implements Verification.Progress {
+        private final int recopiesAtStart = recopies;
 
-    private boolean isComplete(long begun) throws IOException, InterruptedException {
-        Checkpoint last = crew.checkpoint();
-        for (Checkpoint.State state = last.state(); state != Checkpoint.State.REACHED; state = last.state()) {
-            crew.requireAll();
-            if (state == Checkpoint.State.STALE || System.nanoTime() - begun > LONGEST_PAUSE_NANOS) {
-                return false;
+        @Override
+        public void keepAlive() {
+            try {
+                crew.requireAll();
+                beat();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new UncheckedIOException(new InterruptedIOException("interrupted"));
             }
-            // A server that has just sent its dump may wait for a sign of life.
-            crew.tick();
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            if (recopies != recopiesAtStart || !crew.hasCopied()) {
+                throw new CancellationException();
+            }
         }
-        return true;
+
+        @Override
+        public Set<SourceKey> catchUp() throws IOException, InterruptedException {
+            Checkpoint now = crew.checkpoint();
+            for (Checkpoint.State state = now.state(); state != Checkpoint.State.REACHED; state = now.state()) {
+                keepAlive();
+                TimeUnit.MILLISECONDS.sleep(1);
+                now = state == Checkpoint.State.STALE ? crew.checkpoint() : now;
+            }
+            // Keys that a failover of the cluster has lost are no differences.
+            requireNothingLost();
+            keepAlive();
+            return crew.staleKeys();
+        }
     }
 }

@@ -5,15 +5,20 @@ import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.KeySlot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A key of the cluster that is there as long as an import is not complete: it tells people, backups and the next import that some of the data are
@@ -21,18 +26,27 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ImportMark {
     /** Its name. */
-    public static final String NAME = "slotkeeper:import";
+    public static final String NAME = UnfinishedImport.KEY;
 
     static final byte[] KEY = NAME.getBytes(StandardCharsets.US_ASCII);
     private static final long BEAT_MILLIS = 3_000;
     private static final long POLL_MILLIS = 200;
+    /** If the command is killed, the stored positions are at most this old. */
+    private static final long ADVANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImportMark.class);
 
     private final RestoreTarget target;
     private final String source;
+    private final Optional<String> match;
     private Map<String, String> fence = Map.of();
+    private Supplier<List<SourcePosition>> positions = List::of;
+    private List<SourcePosition> stored = List.of();
+    private long storedNanos;
     private long beat;
 
-    ImportMark(RestoreTarget target, SourceAddress source) {
+    ImportMark(RestoreTarget target, SourceAddress source, Optional<String> match) {
+        this.match = match;
         this.target = target;
         this.source = source.toString();
     }
@@ -42,8 +56,14 @@ public final class ImportMark {
      *
      * @param source its address
      * @param fence servers that it has told to refuse writes, with their former setting
+     * @param match its key pattern
+     * @param positions how far it has come; release 0.2 did not store them
      */
-    record Rest(String source, Map<String, String> fence) {}
+    record Rest(
+            String source,
+            Map<String, String> fence,
+            Optional<String> match,
+            Optional<List<SourcePosition>> positions) {}
 
     /**
      * Looks for an import that has not ended.
@@ -68,7 +88,27 @@ public final class ImportMark {
         mark.path("fence")
                 .properties()
                 .forEach(node -> fenced.put(node.getKey(), node.getValue().asText()));
-        return Optional.of(new Rest(Json.text(mark.path("source")), fenced));
+        List<SourcePosition> reached = Json.elements(mark.path("positions"))
+                .map(each -> new SourcePosition(
+                        each.path("address").asText(),
+                        each.path("runId").asText(),
+                        each.path("replicationId").asText(),
+                        each.path("offset").asLong()))
+                .toList();
+        return Optional.of(new Rest(
+                Json.text(mark.path("source")),
+                fenced,
+                Optional.ofNullable(mark.path("match").textValue()),
+                mark.has("positions") ? Optional.of(reached) : Optional.empty()));
+    }
+
+    boolean exists() throws IOException {
+        return !read().isEmpty();
+    }
+
+    /** From now on the marker stores the positions of these servers. */
+    void track(SourceServers servers) {
+        positions = servers::positions;
     }
 
     private String read() throws IOException {
@@ -81,15 +121,54 @@ public final class ImportMark {
         write();
     }
 
+    /** The fence has been lifted; the next write stores that. */
+    void forgetFence() {
+        fence = Map.of();
+    }
+
     /** Writes it; about once a second, as a sign of life. */
     void write() throws IOException {
+        String text = next();
+        target.patiently(() -> ask("SET", NAME, text));
+    }
+
+    /** Keeps the stored positions recent between two regular writes. */
+    void writeIfAdvanced() throws IOException {
+        if (System.nanoTime() - storedNanos > ADVANCE_NANOS && !stored.equals(positions.get())) {
+            write();
+        }
+    }
+
+    /** Stores the final positions of an import that has failed, if the cluster accepts the write at once. */
+    void tryWrite() {
+        try {
+            ask("SET", NAME, next());
+        } catch (IOException e) {
+            LOG.debug("The marker keeps its earlier positions", e);
+        }
+    }
+
+    /** Agents read only the beginning, so the source and the counter come first. */
+    private String next() {
         beat++;
+        stored = positions.get();
+        storedNanos = System.nanoTime();
         Map<String, Object> mark = new LinkedHashMap<>();
         mark.put("source", source);
         mark.put("process", ProcessHandle.current().pid());
         mark.put("beat", beat);
         mark.put("fence", fence);
-        target.patiently(() -> ask("SET", NAME, Json.write(mark)));
+        match.ifPresent(pattern -> mark.put("match", pattern));
+        mark.put("positions", stored.stream().map(ImportMark::fields).toList());
+        return Json.write(mark);
+    }
+
+    private static Map<String, Object> fields(SourcePosition position) {
+        return Map.of(
+                "address", position.address(),
+                "runId", position.runId(),
+                "replicationId", position.replicationId(),
+                "offset", position.offset());
     }
 
     /**

@@ -11,7 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,22 +24,52 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
     private static final byte[] ABSOLUTE = bytes("ABSTTL");
     private static final byte[] REPLACE = bytes("REPLACE");
     private static final byte[] UNLINK = bytes("UNLINK");
+    private static final byte[] PTTL = bytes("PTTL");
+    private static final long NO_SUCH_FIELD = -2;
 
     private final RestoreTarget target;
     private final Databases databases;
+    private final ChangeWatch changes;
+    private final LargeKeys large;
     private final KeyedPipeline<Sent> pipeline;
     private final AtomicLong keys;
     private Set<SourceKey> doubtful = new LinkedHashSet<>();
+    private Optional<byte[]> popped = Optional.empty();
     private String trouble = "";
 
-    /** @param whole whether the command says all that the key holds, and has nothing that a server may lack */
-    record Sent(SourceKey key, boolean whole) {}
+    /** What a command does, and so how its reply is judged. */
+    enum Kind {
+        /** Replaces the whole key. */
+        VALUE,
+        REPLAY,
+        POP,
+        /** Replies 0 if the key has expired. */
+        PERSIST,
+        /** Replies -2 for a hash field that has expired. */
+        FIELD_TTL,
+        /** PTTL of a key that must have a TTL. */
+        TTL_CHECK;
 
-    /** @param keys counts those that have arrived */
-    Intake(RestoreTarget target, Databases databases, AtomicLong keys) {
-        this.target = target;
-        this.databases = databases;
-        this.keys = keys;
+        static Kind of(Replay replay) {
+            if (!replay.tracked()) {
+                return REPLAY;
+            }
+            return switch (replay.name()) {
+                case "PERSIST" -> PERSIST;
+                case "HPEXPIREAT", "HPERSIST" -> FIELD_TTL;
+                default -> replay.push().isPresent() ? POP : REPLAY;
+            };
+        }
+    }
+
+    record Sent(SourceKey key, Kind kind) {}
+
+    Intake(ImportContext context, LargeKeys large) {
+        this.target = context.target();
+        this.databases = context.databases();
+        this.keys = context.keys();
+        this.changes = context.changes();
+        this.large = large;
         this.pipeline = new KeyedPipeline<>(target, this);
     }
 
@@ -54,7 +84,8 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
             return;
         }
         byte[] name = databases.nameOf(key);
-        Sent sent = new Sent(key, true);
+        changes.onChange(key);
+        Sent sent = new Sent(key, Kind.VALUE);
         if (state.isAbsent()) {
             pipeline.send(KeySlot.of(name), sent, name.length, UNLINK, name);
             return;
@@ -72,11 +103,31 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
                 REPLACE);
     }
 
-    /** Changes a key by a command of the source. */
-    void forward(SourceKey key, List<byte[]> command) throws IOException {
+    /** Changes a key by a command of the source. If the cluster rejects the command or lacks it, the key is read again. */
+    void replay(Replay replay) throws IOException {
+        SourceKey key = replay.key();
         byte[] name = databases.nameOf(key);
-        long size = command.stream().mapToLong(word -> word.length).sum();
-        pipeline.send(KeySlot.of(name), new Sent(key, false), size, StreamMeaning.renamed(command, name));
+        changes.onChange(key);
+        popped = Optional.empty();
+        pipeline.send(KeySlot.of(name), new Sent(key, Kind.of(replay)), replay.bytes(), replay.renamed(name));
+        if (replay.expires()) {
+            pipeline.send(KeySlot.of(name), new Sent(key, Kind.TTL_CHECK), name.length, PTTL, name);
+        }
+        if (replay.push().isPresent()) {
+            pipeline.settle();
+            Replay push = replay.push().get();
+            if (popped.isPresent() && !large.isStale(key) && !doubtful.contains(key)) {
+                replay(push.withArgument(popped.get()));
+            } else {
+                readAgain(push.key());
+            }
+        }
+    }
+
+    private void readAgain(SourceKey key) {
+        if (!large.invalidate(key)) {
+            doubtful.add(key);
+        }
     }
 
     /** Waits until all that was given is there, or doubtful. */
@@ -106,18 +157,43 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
 
     @Override
     public void answered(ShardNode node, Sent sent, Answer answer) throws IOException {
-        if (!answer.isError()) {
+        if (sent.kind() != Kind.VALUE) {
+            onReplayed(sent, answer);
+        } else if (!answer.isError()) {
             keys.incrementAndGet();
-        } else if (sent.whole() && RestoreFailure.isUnreadable(answer)) {
+        } else if (RestoreFailure.isUnreadable(answer)) {
             throw new RestoreFailure("the cluster's servers are too old for what the source holds in '"
                     + KeyText.of(sent.key().name()) + "': use servers as new as the source");
-        } else if (RestoreFailure.isFinal(answer)
-                && (sent.whole() || !answer.code().equals("ERR"))) {
+        } else if (RestoreFailure.isFinal(answer)) {
             throw new RestoreFailure(node, answer);
         } else {
             trouble = node + ": " + answer.text();
             doubtful.add(sent.key());
         }
+    }
+
+    private void onReplayed(Sent sent, Answer answer) {
+        if (answer.isError() || !isAsInSource(sent.kind(), answer)) {
+            readAgain(sent.key());
+            return;
+        }
+        if (sent.kind() == Kind.POP) {
+            popped = Optional.of(answer.bytes());
+        }
+        if (sent.kind() != Kind.TTL_CHECK) {
+            keys.incrementAndGet();
+        }
+    }
+
+    /** The cluster is behind the source, so a key or field can expire there before the command arrives that prolongs it. */
+    private static boolean isAsInSource(Kind kind, Answer answer) {
+        return switch (kind) {
+            case POP -> !answer.isAbsent();
+            case PERSIST -> answer.integer() == 1;
+            case FIELD_TTL -> answer.elements().stream().noneMatch(field -> field.integer() == NO_SUCH_FIELD);
+            case TTL_CHECK -> answer.integer() >= 0;
+            case VALUE, REPLAY -> true;
+        };
     }
 
     @Override

@@ -1,15 +1,14 @@
 package io.slotkeeper.cli.importer;
 
-import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.core.resp.Answer;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -20,12 +19,17 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private static final String EVENTS = "notify-keyspace-events";
 
     private static final long PATIENCE_MILLIS = 20;
+    /** What a set entry and its key take besides the name. */
+    private static final int ENTRY_BYTES = 100;
+
+    private static final long MOST_CHANGED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final SourceNode node;
     private final NodeAccess access;
     private final Databases databases;
     private final Consumer<String> listener;
     private final SourceReader control;
+    private final LargeKeys large = new LargeKeys();
     private final Copier copier;
     private final Functions functions;
     private final boolean notifiesAlways;
@@ -36,6 +40,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private final Set<Integer> written = new HashSet<>();
 
     private SlotSet again = SlotSet.all();
+    private long changedBytes;
     private boolean copying;
     private NoticeChannel notices;
     private long asked;
@@ -51,16 +56,17 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
      *
      * @throws IOException if the server does not tell what changes
      */
-    NoticeFollower(ImportOptions options, SourceNode node, RestoreTarget target, AtomicLong keys)
+    NoticeFollower(ImportContext context, SourceServers servers, SourceNode node)
             throws IOException, InterruptedException {
+        ImportOptions options = context.options();
         this.node = node;
         this.access = options.access();
         this.databases = options.databases();
         this.listener = options.listener();
-        this.control = new SourceReader(node, access);
-        SourceReader reader = new SourceReader(node, access);
-        this.copier = new Copier(target, databases, reader, new Intake(target, databases, keys), new LargeKeys());
-        this.functions = new Functions(reader, target, listener);
+        this.control = servers.reader(node);
+        SourceReader reader = servers.reader(node);
+        this.copier = new Copier(context, reader, large);
+        this.functions = new Functions(reader, context.target(), listener);
         this.notifiesAlways = options.managed().notifies();
         requireNotices();
         catchSilentWrites();
@@ -104,7 +110,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
             link.close();
             if (!closed) {
                 listener.accept("Notices of " + node.address() + " broke off (" + e.getMessage()
-                        + "): all keys are compared again.");
+                        + "): all keys are compared again, unless the source has lost data.");
                 synchronized (this) {
                     notices = null;
                 }
@@ -116,13 +122,25 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     public synchronized void changed(SourceKey key) {
         written.add(key.database());
         if (databases.numbers().contains(key.database())) {
-            changed.add(key);
+            remember(key);
         }
     }
 
     @Override
     public synchronized void changedSomewhere(byte[] name) {
-        databases.numbers().forEach(database -> changed.add(new SourceKey(database, name)));
+        databases.numbers().forEach(database -> remember(new SourceKey(database, name)));
+    }
+
+    /** Falls back to a copy of all keys when their names would fill the heap. */
+    private synchronized void remember(SourceKey key) {
+        if (databases.selects(key) && changed.add(key)) {
+            changedBytes += key.name().length + ENTRY_BYTES;
+        }
+        if (changedBytes > MOST_CHANGED_BYTES) {
+            changed.clear();
+            changedBytes = 0;
+            again = SlotSet.all();
+        }
     }
 
     @Override
@@ -150,6 +168,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
                 mark = heard;
                 keys = changed;
                 changed = new LinkedHashSet<>();
+                changedBytes = 0;
                 slots = again;
                 again = SlotSet.empty();
                 copying = !slots.isEmpty();
@@ -161,8 +180,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
                     copying = false;
                 }
             }
-            copier.copy(keys);
-            copier.settle();
+            copier.apply(List.of(), keys);
             applied = mark;
             if (keys.isEmpty()) {
                 // Notices come one by one: so they are many at a time, and a key that changes often is copied once.
@@ -198,6 +216,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
 
     @Override
     public Checkpoint checkpoint() throws IOException, InterruptedException {
+        control.history().check(control.ask("INFO", "replication"));
         catchSilentWrites();
         requireNotices();
         synchronized (this) {
@@ -217,6 +236,21 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
             return Checkpoint.State.STALE;
         }
         return applied >= mark && isCopied() ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
+    }
+
+    @Override
+    public Set<SourceKey> staleKeys() {
+        return copier.staleKeys();
+    }
+
+    @Override
+    public void hurry(boolean on) {
+        large.hurry(on);
+    }
+
+    @Override
+    public long persistentKeys() throws IOException, InterruptedException {
+        return control.persistentKeys();
     }
 
     @Override

@@ -26,6 +26,7 @@ final class ReplicationFeed implements Closeable {
 
     private final ShardNode node;
     private final NodeAccess access;
+    private final SourceHistory imported;
     private final Spool dump;
     private final Spool stream;
     private final boolean countsForNobody;
@@ -37,12 +38,14 @@ final class ReplicationFeed implements Closeable {
     private volatile boolean flowing;
     private long received;
 
-    private ReplicationFeed(ShardNode node, NodeAccess access, Path directory) throws IOException {
+    private ReplicationFeed(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
+            throws IOException {
         this.node = node;
         this.access = access;
+        this.imported = imported;
         this.dump = new Spool(directory);
         this.stream = new Spool(directory);
-        this.link = NodeLink.open(node, access);
+        this.link = imported.connect(node, access);
         try {
             String wanted = link.ask("CONFIG", "GET", "min-replicas-to-write").setting();
             this.countsForNobody = wanted.equals("0");
@@ -57,6 +60,7 @@ final class ReplicationFeed implements Closeable {
         }
         this.received = copy.offset();
         this.history = copy.history();
+        imported.onFullSync(copy.history(), copy.offset());
     }
 
     /**
@@ -65,8 +69,9 @@ final class ReplicationFeed implements Closeable {
      * @param directory where what has to wait is kept
      * @throws io.slotkeeper.cli.node.RefusedByNodeException if it gives nobody copies
      */
-    static ReplicationFeed begin(ShardNode node, NodeAccess access, Path directory) throws IOException {
-        ReplicationFeed feed = new ReplicationFeed(node, access, directory);
+    static ReplicationFeed begin(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
+            throws IOException {
+        ReplicationFeed feed = new ReplicationFeed(node, access, imported, directory);
         Thread thread = new Thread(feed::run, "import-feed");
         thread.setDaemon(true);
         thread.start();
@@ -171,11 +176,15 @@ final class ReplicationFeed implements Closeable {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         online = false;
         link.close();
+        if (stream.waiting() > 0) {
+            // These commands will still be applied, so the server must not have lost them.
+            imported.advanceTo(received);
+        }
         while (!closed && !online) {
             try {
-                link = NodeLink.open(node, access);
+                link = imported.connect(node, access);
                 online = goesOn();
-            } catch (BrokenOffException e) {
+            } catch (BrokenOffException | SourceHistory.DivergedException e) {
                 throw e;
             } catch (IOException e) {
                 link.close();

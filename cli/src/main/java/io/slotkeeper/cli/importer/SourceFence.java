@@ -3,31 +3,46 @@ package io.slotkeeper.cli.importer;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardNode;
+import io.slotkeeper.core.protocol.FenceValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the servers of the source refuse writes: they ask for more replicas than anybody has. What they had before is known before that, so that a
- * later start can undo it.
+ * Makes the source refuse writes by requiring more replicas than it has. The former settings are read first, so that a later run can restore them.
+ *
+ * <p>If Slotkeeper manages the source, its leader would lift the usual value as one of its own fences. Such a source gets {@link FenceValue#CUT_OVER}
+ * instead, and so do its replicas, which keeps it fenced after a switchover or failover.
  */
 final class SourceFence implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SourceFence.class);
     private static final String REPLICAS = "min-replicas-to-write";
     private static final String LAG = "min-replicas-max-lag";
     private static final String MORE_THAN_ANYBODY_HAS = "255";
+    private static final Pattern REPLICA = Pattern.compile("(?m)^slave[0-9]+:ip=([^,]+),port=([1-9][0-9]{0,4}),");
+    /** An agent reads the settings about once a second. If it or its leader undoes the fence, that happens within this time. */
+    private static final long MANAGED_WATCH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long POLL_MILLIS = 50;
 
     private final NodeAccess access;
     private final Map<ShardNode, String> before = new LinkedHashMap<>();
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private final Set<ShardNode> managed = new HashSet<>();
+    private final List<ShardNode> primaries = new ArrayList<>();
     private State state = State.OPEN;
 
     private enum State {
@@ -40,29 +55,81 @@ final class SourceFence implements Closeable {
         this.access = access;
     }
 
-    /**
-     * Looks at the settings.
-     *
-     * @throws IOException if a server lets nobody do that
-     */
-    static SourceFence around(List<SourceNode> nodes, NodeAccess access) throws IOException {
-        SourceFence fence = new SourceFence(access);
+    /** Fails unless every server lets the import change its settings. Changes none. */
+    static void requirePossible(List<SourceNode> nodes, NodeAccess access) throws IOException {
         for (SourceNode node : nodes) {
-            NodeLink link = fence.link(node.address());
-            String present = link.ask("CONFIG", "GET", REPLICAS).setting();
-            if (present.isEmpty()) {
-                fence.close();
-                throw new IOException(node.address()
-                        + " does not let itself be told to refuse writes. Stop everybody who writes to it, and"
-                        + " start again with --resume --writers-stopped --cut-over");
+            try (NodeLink link = NodeLink.open(node.address(), access)) {
+                String lag = link.ask("CONFIG", "GET", LAG).setting();
+                if (lag.isEmpty() || link.ask("CONFIG", "SET", LAG, lag).isError()) {
+                    throw impossible(node.address());
+                }
             }
-            if (link.ask("CONFIG", "GET", LAG).setting().equals("0")) {
-                // Then the other setting means nothing.
-                link.require("CONFIG", "SET", LAG, "10");
-            }
-            fence.before.put(node.address(), present);
         }
-        return fence;
+    }
+
+    private static IOException impossible(ShardNode node) {
+        return new IOException(node + " refuses CONFIG, so the cut-over cannot make it refuse writes. Add"
+                + " --writers-stopped, and stop all of its writers yourself before you confirm the cut-over");
+    }
+
+    /**
+     * Reads the current settings.
+     *
+     * @param listener receives a warning for each replica that cannot be fenced
+     * @throws IOException if a primary cannot be fenced
+     */
+    static SourceFence around(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener) throws IOException {
+        SourceFence fence = new SourceFence(access);
+        try {
+            for (SourceNode node : nodes) {
+                if (node.clustered() && fence.isManaged(node.address())) {
+                    fence.managed.add(node.address());
+                    fence.addReplicasOf(node.address(), listener);
+                }
+                fence.add(node.address());
+                fence.primaries.add(node.address());
+            }
+            return fence;
+        } catch (IOException e) {
+            fence.close();
+            throw e;
+        }
+    }
+
+    /** Slotkeeper turns the server's own failover off on every node that it manages. */
+    private boolean isManaged(ShardNode node) throws IOException {
+        return link(node)
+                .ask("CONFIG", "GET", "cluster-replica-no-failover")
+                .setting()
+                .equals("yes");
+    }
+
+    private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
+        Matcher found =
+                REPLICA.matcher(link(primary).require("INFO", "replication").text());
+        while (found.find()) {
+            ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
+            try {
+                add(replica);
+                managed.add(replica);
+            } catch (IOException e) {
+                listener.accept("Replica " + replica + " cannot be fenced (" + e.getMessage()
+                        + "). It will accept writes if it is promoted.");
+            }
+        }
+    }
+
+    private void add(ShardNode node) throws IOException {
+        NodeLink link = link(node);
+        String present = link.ask("CONFIG", "GET", REPLICAS).setting();
+        if (present.isEmpty()) {
+            throw impossible(node);
+        }
+        if (link.ask("CONFIG", "GET", LAG).setting().equals("0")) {
+            // That value disables the other setting.
+            link.require("CONFIG", "SET", LAG, "10");
+        }
+        before.put(node, present);
     }
 
     /** As it was noted by {@link #notes}. */
@@ -89,7 +156,7 @@ final class SourceFence implements Closeable {
         state = State.SHUT;
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
         for (ShardNode node : before.keySet()) {
-            set(node, MORE_THAN_ANYBODY_HAS);
+            set(node, managed.contains(node) ? Integer.toString(FenceValue.CUT_OVER) : MORE_THAN_ANYBODY_HAS);
         }
     }
 
@@ -115,6 +182,41 @@ final class SourceFence implements Closeable {
             state = State.KEPT;
         }
         return state == State.KEPT;
+    }
+
+    /**
+     * Checks that the primaries refuse writes, by the rule that they apply themselves. Watches a managed source for a few seconds.
+     *
+     * @throws IOException if one accepts writes
+     */
+    void requireRefusal() throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            for (ShardNode node : primaries) {
+                requireRefusal(node);
+            }
+            if (managed.isEmpty() || System.nanoTime() - begun > MANAGED_WATCH_NANOS) {
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    private synchronized void requireRefusal(ShardNode node) throws IOException {
+        NodeLink link = link(node);
+        String setting = link.require("CONFIG", "GET", REPLICAS).setting();
+        long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
+        if (managed.contains(node) && FenceValue.isFence(setting)) {
+            required = FenceValue.requiredReplicas(setting);
+        }
+        long replicas = link.require("INFO", "replication").number("min_slaves_good_slaves");
+        if (required < FenceValue.CUT_OVER
+                || replicas >= required
+                || link.require("CONFIG", "GET", LAG).setting().equals("0")) {
+            throw new IOException(node + " accepts writes again, because something has reset its " + REPLICAS
+                    + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
+                    + ". Prevent that, or stop all writers and add --writers-stopped");
+        }
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.slotkeeper.cli.importer;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** A key of the source. Nobody changes the name that it gives away. */
 final class SourceKey {
@@ -10,6 +13,18 @@ final class SourceKey {
     SourceKey(int database, byte[] name) {
         this.database = database;
         this.name = name;
+    }
+
+    /** Splits keys into lists of at most this size, each of one database. */
+    static List<List<SourceKey>> pages(List<SourceKey> keys, int size) {
+        List<List<SourceKey>> pages = new ArrayList<>();
+        for (List<SourceKey> group :
+                keys.stream().collect(Collectors.groupingBy(SourceKey::database)).values()) {
+            for (int from = 0; from < group.size(); from += size) {
+                pages.add(group.subList(from, Math.min(group.size(), from + size)));
+            }
+        }
+        return pages;
     }
 
     int database() {

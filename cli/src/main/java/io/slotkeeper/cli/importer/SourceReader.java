@@ -1,114 +1,58 @@
 package io.slotkeeper.cli.importer;
 
-import io.slotkeeper.cli.dump.DumpPayload;
 import io.slotkeeper.cli.node.HalfMovedSlots;
 import io.slotkeeper.cli.node.KeyText;
 import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.RefusedByNodeException;
 import io.slotkeeper.core.resp.Answer;
+import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.core.slot.KeySlot;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Reads from one server of the source what its keys hold now. A connection that breaks is opened again. Used by one thread. */
+/** The connections to one server of the source. One that breaks is opened again, if the server still has its data. Used by one thread. */
 final class SourceReader implements Closeable {
-    private static final byte[] PTTL = bytes("PTTL");
-    private static final byte[] DUMP = bytes("DUMP");
-    private static final byte[] EXISTS = bytes("EXISTS");
-    private static final int MOST_KEYS = 64;
+    private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
     private static final int EXISTENCES = 1000;
-    /** About so much is asked for at a time. */
-    private static final double MOST_BYTES = 4 << 20;
-
     private static final long PAUSE_MILLIS = 200;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final SourceNode node;
     private final NodeAccess access;
+    private final SourceHistory history;
+    private final Databases databases;
     private final Map<Integer, NodeLink> links = new HashMap<>();
-    private double usualBytes = MOST_BYTES / 4;
 
-    /** Takes in what a key holds. */
-    interface Taker {
-        void take(SourceKey key, KeyState state) throws IOException;
-    }
-
-    private interface Question<T> {
+    /** A request that can be repeated. */
+    interface Question<T> {
         T ask() throws IOException;
     }
 
-    SourceReader(SourceNode node, NodeAccess access) {
+    SourceReader(SourceNode node, NodeAccess access, SourceHistory history, Databases databases) {
         this.node = node;
         this.access = access;
+        this.history = history;
+        this.databases = databases;
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    SourceHistory history() {
+        return history;
     }
 
-    /** Whether a key can be on this server. */
+    /** Whether a key is imported from this server. */
     boolean owns(SourceKey key) {
-        return !node.clustered() || node.slots().contains(KeySlot.of(key.name()));
+        return (!node.clustered() || node.slots().contains(KeySlot.of(key.name()))) && databases.selects(key);
     }
 
-    /** Reads keys; leaves those of other servers out. */
-    void read(Collection<SourceKey> keys, Taker taker) throws IOException, InterruptedException {
-        Iterator<SourceKey> rest = keys.stream().filter(this::owns).iterator();
-        while (rest.hasNext()) {
-            long most = Math.max(1, Math.min(MOST_KEYS, (long) (MOST_BYTES / usualBytes)));
-            List<SourceKey> part = new ArrayList<>();
-            while (rest.hasNext() && part.size() < most) {
-                part.add(rest.next());
-            }
-            List<KeyState> states = patiently(() -> states(part));
-            for (int i = 0; i < part.size(); i++) {
-                usualBytes += 0.1 * (states.get(i).payload().length - usualBytes);
-                taker.take(part.get(i), states.get(i));
-            }
-        }
-    }
-
-    private List<KeyState> states(List<SourceKey> keys) throws IOException {
-        List<KeyState> states = new ArrayList<>();
-        for (SourceKey key : keys) {
-            NodeLink link = link(key.database());
-            link.send(bytes("TIME"));
-            link.send(PTTL, key.name());
-            link.send(DUMP, key.name());
-        }
-        for (SourceKey key : keys) {
-            NodeLink link = link(key.database());
-            states.add(state(link, key, link.read(), link.read(), link.read()));
-        }
-        return states;
-    }
-
-    private static KeyState state(NodeLink link, SourceKey key, Answer time, Answer left, Answer dump)
-            throws IOException {
-        for (Answer answer : List.of(time, left, dump)) {
-            requireAnswered(link, "DUMP", key, answer);
-        }
-        if (dump.isAbsent()) {
-            return KeyState.absent();
-        }
-        long now =
-                time.elements().get(0).integer() * 1000 + time.elements().get(1).integer() / 1000;
-        // A key that ends within this millisecond must not live for ever.
-        long expires = left.integer() < 0 ? 0 : now + Math.max(1, left.integer());
-        return new KeyState(DumpPayload.portable(dump.bytes()), expires);
-    }
-
-    private static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer)
+    static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer)
             throws IOException {
         if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
             throw new MovedException("the key '" + KeyText.of(key.name())
@@ -118,33 +62,6 @@ final class SourceReader implements Closeable {
         if (answer.isError()) {
             throw new RefusedByNodeException(link.node(), command, answer);
         }
-    }
-
-    /**
-     * Reads a key.
-     *
-     * @return the offset of the replication stream at which it held just that
-     */
-    long readExactly(SourceKey key, Taker taker) throws IOException, InterruptedException {
-        List<Answer> answers = patiently(() -> {
-            NodeLink link = link(key.database());
-            link.require("MULTI");
-            link.send(bytes("TIME"));
-            link.send(PTTL, key.name());
-            link.send(DUMP, key.name());
-            link.send(bytes("INFO"), bytes("replication"));
-            link.send(bytes("EXEC"));
-            for (int i = 0; i < 4; i++) {
-                link.read();
-            }
-            Answer all = link.read();
-            if (all.isError()) {
-                throw new RefusedByNodeException(link.node(), "EXEC", all);
-            }
-            return all.elements();
-        });
-        taker.take(key, state(link(key.database()), key, answers.get(0), answers.get(1), answers.get(2)));
-        return answers.get(3).number("master_repl_offset");
     }
 
     /** Lists all keys of a database, some at a time. */
@@ -204,7 +121,25 @@ final class SourceReader implements Closeable {
         return patiently(() -> link(0).ask(words));
     }
 
-    /** The same without patience; empty when it does not answer now. */
+    /** The same for binary words. */
+    Answer ask(List<byte[]> words) throws IOException, InterruptedException {
+        return patiently(() -> {
+            NodeLink link = link(0);
+            link.send(words.toArray(new byte[0][]));
+            Answer answer = link.read();
+            if (answer.code().equals("BUSY") || answer.code().equals("LOADING")) {
+                throw new RefusedByNodeException(link.node(), "a request", answer);
+            }
+            return answer;
+        });
+    }
+
+    /** How many keys without a TTL the imported databases hold. */
+    long persistentKeys() throws IOException, InterruptedException {
+        return KeyCounts.persistent(ask("INFO", "keyspace"), databases.numbers());
+    }
+
+    /** The same as {@link #ask(String...)} without patience; empty when it does not answer now. */
     Optional<Answer> askOnce(String... words) {
         try {
             return Optional.of(link(0).ask(words));
@@ -214,10 +149,11 @@ final class SourceReader implements Closeable {
         }
     }
 
-    private NodeLink link(int database) throws IOException {
+    /** Only to be used within {@link #patiently}, or followed by {@link #close} after a failure. */
+    NodeLink link(int database) throws IOException {
         NodeLink link = links.get(database);
         if (link == null) {
-            link = NodeLink.open(node.address(), access);
+            link = history.connect(node.address(), access);
             links.put(database, link);
             if (database > 0) {
                 link.require("SELECT", Integer.toString(database));
@@ -227,12 +163,12 @@ final class SourceReader implements Closeable {
     }
 
     /** Asks again when the server, or the way to it, fails for a moment. */
-    private <T> T patiently(Question<T> question) throws IOException, InterruptedException {
+    <T> T patiently(Question<T> question) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
             try {
                 return question.ask();
-            } catch (MovedException e) {
+            } catch (MovedException | SourceHistory.DivergedException e) {
                 throw e;
             } catch (IOException e) {
                 close();

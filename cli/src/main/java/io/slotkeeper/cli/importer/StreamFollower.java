@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.importer;
 
-import io.slotkeeper.cli.backup.RestoreTarget;
 import io.slotkeeper.cli.dump.DumpReader;
 import io.slotkeeper.cli.dump.DumpedKey;
 import io.slotkeeper.cli.node.NodeAccess;
@@ -10,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -19,7 +18,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * copy      the server's dump is restored, key by key
- * follow    commands that say all that a key holds are passed on; keys that others change are read again, at the server, as they are then
+ * follow    commands that say all that a key holds are passed on; other changes are replayed on large keys, and small keys are read again
  * broken    if the stream cannot go on where it broke, there is another copy, and keys that the server does not have any more are deleted
  * </pre>
  */
@@ -35,13 +34,14 @@ final class StreamFollower implements Follower {
     private final SourceReader control;
     private final Functions functions;
     private final LargeKeys large = new LargeKeys();
-    private final Intake intake;
+    private final CommandKeys commandKeys;
     private final SourceReader reader;
     private final Copier copier;
     private final AtomicReference<SlotSet> again = new AtomicReference<>(SlotSet.empty());
     private volatile ReplicationFeed feed;
     private boolean sweeps;
     private int brokenDumps;
+    private int database;
     private volatile boolean copying;
     private volatile boolean copied;
     private volatile boolean closed;
@@ -53,20 +53,20 @@ final class StreamFollower implements Follower {
      * @param sweeps whether the cluster may hold keys that the server does not have
      * @throws io.slotkeeper.cli.node.RefusedByNodeException if it feeds no replicas
      */
-    StreamFollower(ImportOptions options, SourceNode node, RestoreTarget target, AtomicLong keys, boolean sweeps)
-            throws IOException {
+    StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean sweeps) throws IOException {
+        ImportOptions options = context.options();
         this.node = node;
         this.access = options.access();
         this.databases = options.databases();
         this.directory = options.directory();
         this.listener = options.listener();
         this.sweeps = sweeps;
-        this.feed = ReplicationFeed.begin(node.address(), access, directory);
-        this.control = new SourceReader(node, access);
-        this.reader = new SourceReader(node, access);
-        this.intake = new Intake(target, databases, keys);
-        this.copier = new Copier(target, databases, reader, intake, large);
-        this.functions = new Functions(reader, target, listener);
+        this.control = servers.reader(node);
+        this.reader = servers.reader(node);
+        this.feed = ReplicationFeed.begin(node.address(), access, reader.history(), directory);
+        this.copier = new Copier(context, reader, large);
+        this.commandKeys = new CommandKeys(reader::ask);
+        this.functions = new Functions(reader, context.target(), listener);
     }
 
     @Override
@@ -99,27 +99,25 @@ final class StreamFollower implements Follower {
             throw new IOException(
                     node.address() + " has broken off " + brokenDumps + " dumps in a row; its log says why", why);
         }
+        HeapGate.leave();
         copied = false;
         applied = -1;
-        listener.accept("The copy begins again: " + why.getMessage() + ".");
         feed.close();
         large.clear();
         // Waits for a server that is just starting.
         reader.ask("PING");
-        feed = ReplicationFeed.begin(node.address(), access, directory);
+        listener.accept("The copy begins again: " + why.getMessage() + ".");
+        feed = ReplicationFeed.begin(node.address(), access, reader.history(), directory);
         sweeps = true;
     }
 
     private void load() throws IOException, InterruptedException {
-        DumpReader dump = new DumpReader(feed.dump().input(), true);
-        for (Optional<DumpedKey> next = dump.next(); next.isPresent() && !closed; next = dump.next()) {
-            DumpedKey key = next.get();
-            SourceKey name = new SourceKey(key.database(), key.name());
-            // What a node holds of others' slots is left over from a move, and must not take the place of the owner's.
-            if (databases.takes(key.database()) && reader.owns(name)) {
-                intake.put(name, new KeyState(key.payload(), key.expiresAtMillis()));
-            }
+        HeapGate.Input input = new HeapGate.Input(feed.dump().input());
+        DumpReader dump = new DumpReader(input, true);
+        while (!closed && loadKey(dump)) {
+            input.endValue();
         }
+        input.endValue();
         copier.settle();
         functions.copy();
         if (sweeps) {
@@ -129,9 +127,24 @@ final class StreamFollower implements Follower {
         copied = true;
     }
 
+    /** A method of its own, so that a value can be collected before the next one is read. Returns false at the end of the RDB. */
+    private boolean loadKey(DumpReader dump) throws IOException {
+        Optional<DumpedKey> next = dump.next();
+        if (next.isEmpty()) {
+            return false;
+        }
+        DumpedKey key = next.get();
+        SourceKey name = new SourceKey(key.database(), key.name());
+        // Keys in slots of other nodes are left over from a migration, and must not replace those of the owner.
+        if (databases.takes(key.database()) && reader.owns(name)) {
+            copier.onValue(name, new KeyState(key.payload(), key.expiresAtMillis()), feed.offset(), 0);
+        }
+        return true;
+    }
+
     private void follow() throws IOException, InterruptedException {
         StreamReader stream = new StreamReader(feed.stream(), feed.offset());
-        int database = 0;
+        database = 0;
         while (!closed) {
             copying = true;
             SlotSet lost = again.getAndSet(SlotSet.empty());
@@ -140,29 +153,31 @@ final class StreamFollower implements Follower {
                 functions.copyAgain();
             }
             copying = false;
-            List<StreamCommand> commands = stream.read(PATIENCE_MILLIS);
-            Batch batch = new Batch(databases, large, database);
-            for (StreamCommand command : commands) {
-                batch.add(command);
-            }
-            database = batch.database();
-            apply(batch);
-            if (!commands.isEmpty()) {
-                applied = commands.get(commands.size() - 1).position();
-            } else if (applied < 0) {
-                applied = stream.position();
+            applyNext(stream);
+            if (!stream.holdsLargeCommand()) {
+                HeapGate.leave();
             }
         }
     }
 
-    private void apply(Batch batch) throws IOException, InterruptedException {
-        for (Batch.Forward forward : batch.forwards()) {
-            if (reader.owns(forward.key())) {
-                intake.forward(forward.key(), forward.command());
-            }
+    private void applyNext(StreamReader stream) throws IOException, InterruptedException {
+        List<StreamCommand> commands = stream.read(PATIENCE_MILLIS);
+        Batch batch = new Batch(databases, reader::owns, large, commandKeys, database);
+        for (StreamCommand command : commands) {
+            batch.add(command);
         }
-        copier.copy(batch.reread());
-        copier.settle();
+        database = batch.database();
+        reader.history().advanceTo(batch.lastWrite());
+        apply(batch);
+        if (!commands.isEmpty()) {
+            applied = commands.get(commands.size() - 1).position();
+        } else if (applied < 0) {
+            applied = stream.position();
+        }
+    }
+
+    private void apply(Batch batch) throws IOException, InterruptedException {
+        copier.apply(batch.replays(), batch.reread());
         if (batch.hasTouchedAll()) {
             copier.copyAll(SlotSet.all());
         }
@@ -177,13 +192,14 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public Checkpoint checkpoint() {
+    public Checkpoint checkpoint() throws IOException {
         Optional<Answer> told = control.askOnce("INFO", "replication");
         if (told.isEmpty()) {
             // Who asks has to look for a successor meanwhile.
             return () -> Checkpoint.State.STALE;
         }
         Answer replication = told.get();
+        control.history().check(replication);
         ReplicationFeed asked = feed;
         boolean followed = asked.follows(replication.info("master_replid"));
         long end = replication.number("master_repl_offset");
@@ -194,6 +210,21 @@ final class StreamFollower implements Follower {
             }
             return reached ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
         };
+    }
+
+    @Override
+    public Set<SourceKey> staleKeys() {
+        return copier.staleKeys();
+    }
+
+    @Override
+    public void hurry(boolean on) {
+        large.hurry(on);
+    }
+
+    @Override
+    public long persistentKeys() throws IOException, InterruptedException {
+        return control.persistentKeys();
     }
 
     @Override

@@ -1,30 +1,29 @@
 package io.slotkeeper.cli.importer;
 
 import io.slotkeeper.core.resp.KeyCommands;
+import io.slotkeeper.core.resp.RespWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * What a command of the replication stream does.
  *
  * <pre>
- * DEL, UNLINK, MSET, SET with a fixed time   the value is what the command says
- * others with one key                        the value changes by what the command says
- * any other                                  every word may be a key whose value has changed
- * without words, or FLUSHALL and the like    everything may have changed
- * a script                                   nobody knows: the import ends
+ * DEL, UNLINK, MSET, SET with a fixed time   defines the whole value
+ * LMOVE, RPOPLPUSH, SMOVE                    removes an element from one key and adds it to another
+ * others with one key                        changes the value
+ * any other                                  touches the keys that the source names for it; if it names none, every word may be a key
+ * without words, or FLUSHALL and the like    touches all keys
+ * a script                                   may change any key: the import fails
  * </pre>
- *
- * <p>So no list of commands has to be complete: a word that is taken for a key costs one look at a key that does not exist.
  */
 final class StreamMeaning {
-    private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
-
-    /** Its key stands behind a subcommand. Newer servers replicate it for each read of a consumer group. */
-    private static final String XGROUP = "XGROUP";
+    private static final byte[] SET = RespWriter.bytes("SET");
+    private static final byte[] UNLINK = RespWriter.bytes("UNLINK");
+    private static final byte[] SREM = RespWriter.bytes("SREM");
+    private static final byte[] SADD = RespWriter.bytes("SADD");
 
     private static final Set<String> HARMLESS =
             Set.of("PING", "MULTI", "EXEC", "REPLCONF", "PUBLISH", "SPUBLISH", "SCRIPT", "ACL", "CONFIG");
@@ -33,19 +32,26 @@ final class StreamMeaning {
     private static final Set<String> FIXED_TIME = Set.of("PXAT", "EXAT");
     /** Their second key is in another database. */
     private static final Set<String> ACROSS = Set.of("MOVE", "COPY");
+    /** They have one key, but a replay could give another result: they set a relative TTL, depend on the server version, or read undeclared keys. */
+    private static final Set<String> NOT_REPLAYABLE = Set.of(
+            "EXPIRE", "PEXPIRE", "GETEX", "GETSET", "SET", "SETEX", "PSETEX", "RESTORE", "RESTORE-ASKING", "MOVE",
+            "MSETNX", "CMS.MERGE");
 
     private StreamMeaning() {}
 
-    /** Hears what a command does, in its order. */
+    /** Receives the effects of a command, in order. */
     interface Listener {
-        /** The commands after it are for this database. */
+        /** The following commands are for this database. */
         void selected(int database);
 
-        /** A key has the value that this command gives it, whatever it was before. */
-        void defined(byte[] key, List<byte[]> command) throws IOException;
+        /** The command gives the key its whole value, whatever that was before. The key is its first argument. */
+        void defined(List<byte[]> command) throws IOException;
 
-        /** The value of a key changes as this command says. */
-        void changed(byte[] key, List<byte[]> command) throws IOException;
+        /** The command changes the value of the key at this index. */
+        void changed(List<byte[]> command, int keyIndex) throws IOException;
+
+        /** An element moves from an end of one list to an end of another. */
+        void moved(byte[] from, boolean fromLeft, byte[] to, boolean toLeft) throws IOException;
 
         /**
          * A word may be a key that has changed.
@@ -57,15 +63,20 @@ final class StreamMeaning {
         /** All keys may have changed. */
         void allTouched();
 
-        /** So may the libraries of functions. */
+        /** The function libraries may have changed. */
         void functionsTouched();
+
+        /** Whether it would be expensive to read this key without need. */
+        boolean isLarge(byte[] word);
     }
 
-    static void tell(StreamCommand command, Listener listener) throws IOException {
+    /** Returns whether the command changes any data. */
+    static boolean interpret(StreamCommand command, CommandKeys keys, Listener listener)
+            throws IOException, InterruptedException {
         String name = command.name();
         List<byte[]> words = command.words();
         if (HARMLESS.contains(name)) {
-            return;
+            return false;
         }
         if (KeyCommands.runsScript(name)) {
             throw new IOException(
@@ -77,48 +88,70 @@ final class StreamMeaning {
             case "FUNCTION" -> listener.functionsTouched();
             case "DEL", "UNLINK" -> {
                 for (byte[] key : words.subList(1, words.size())) {
-                    listener.defined(key, List.of(UNLINK, key));
+                    listener.defined(List.of(UNLINK, key));
                 }
             }
-            case XGROUP -> listener.changed(words.get(2), words);
             case "MSET" -> {
                 for (int i = 1; i + 1 < words.size(); i += 2) {
-                    listener.defined(words.get(i), List.of(SET, words.get(i), words.get(i + 1)));
+                    listener.defined(List.of(SET, words.get(i), words.get(i + 1)));
                 }
             }
-            default -> write(name, command, listener);
+            case "XGROUP" -> listener.changed(words, 2);
+            case "RPOPLPUSH" -> listener.moved(words.get(1), false, words.get(2), true);
+            case "LMOVE" -> listener.moved(words.get(1), isLeft(command, 3), words.get(2), isLeft(command, 4));
+            case "SMOVE" -> {
+                listener.changed(List.of(SREM, words.get(1), words.get(3)), 1);
+                listener.changed(List.of(SADD, words.get(2), words.get(3)), 1);
+            }
+            default -> write(name, command, keys, listener);
+        }
+        return !name.equals("SELECT");
+    }
+
+    private static boolean isLeft(StreamCommand command, int index) {
+        return command.text(index).equals("LEFT");
+    }
+
+    private static void write(String name, StreamCommand command, CommandKeys keys, Listener listener)
+            throws IOException, InterruptedException {
+        if (isWholeValue(name, command)) {
+            listener.defined(command.words());
+            return;
+        }
+        List<Integer> indexes = keys.indexes(command);
+        if (WHOLE_DATA_SET.contains(name) || (indexes.isEmpty() && isFlush(name, command))) {
+            listener.allTouched();
+        } else if (indexes.size() == 1 && !NOT_REPLAYABLE.contains(name)) {
+            listener.changed(command.words(), indexes.get(0));
+        } else {
+            List<byte[]> candidates = indexes.isEmpty()
+                    ? guesses(name, command)
+                    : indexes.stream().map(command.words()::get).toList();
+            boolean narrows = candidates.size() > 1 && candidates.stream().anyMatch(listener::isLarge);
+            List<byte[]> written = narrows ? keys.written(command) : List.of();
+            for (byte[] key : written.isEmpty() ? candidates : written) {
+                listener.touched(key, ACROSS.contains(name));
+            }
         }
     }
 
-    private static void write(String name, StreamCommand command, Listener listener) throws IOException {
+    /** Also recognizes a renamed FLUSHALL. */
+    private static boolean isFlush(String name, StreamCommand command) {
+        return command.length() == 1
+                || (command.length() == 2 && HOW.contains(command.text(1)))
+                || (name.equals("CLUSTER") && command.text(1).equals("FLUSHSLOT"));
+    }
+
+    private static List<byte[]> guesses(String name, StreamCommand command) {
         List<byte[]> words = command.words();
-        boolean bare = words.size() == 1 || (words.size() == 2 && HOW.contains(command.text(1)));
-        boolean flushesSlot = name.equals("CLUSTER") && !bare && command.text(1).equals("FLUSHSLOT");
-        if (WHOLE_DATA_SET.contains(name) || flushesSlot || (bare && !KeyCommands.hasOneKey(name))) {
-            listener.allTouched();
-        } else if (isWholeValue(name, command)) {
-            listener.defined(words.get(1), words);
-        } else if (KeyCommands.hasOneKey(name)) {
-            listener.changed(words.get(1), words);
-        } else {
-            for (int i = 1; i < words.size(); i++) {
-                if (KeyCommands.mayBeKey(name, i, words.get(i).length)) {
-                    listener.touched(words.get(i), ACROSS.contains(name));
-                }
-            }
-        }
+        return IntStream.range(1, words.size())
+                .filter(i -> KeyCommands.mayBeKey(name, i, words.get(i).length))
+                .mapToObj(words::get)
+                .toList();
     }
 
     private static boolean isWholeValue(String name, StreamCommand command) {
         return name.equals("SET")
                 && (command.length() == 3 || (command.length() == 5 && FIXED_TIME.contains(command.text(3))));
-    }
-
-    /** The same command for another name of its key. */
-    static byte[][] renamed(List<byte[]> command, byte[] name) {
-        byte[][] words = command.toArray(new byte[0][]);
-        boolean group = XGROUP.equalsIgnoreCase(new String(words[0], StandardCharsets.US_ASCII));
-        words[group ? 2 : 1] = name;
-        return words;
     }
 }

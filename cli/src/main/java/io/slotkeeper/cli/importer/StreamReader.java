@@ -3,6 +3,7 @@ package io.slotkeeper.cli.importer;
 import io.slotkeeper.core.resp.CommandScanner;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
 final class StreamReader implements CommandScanner.Listener {
     private static final int CHUNK = 1 << 18;
     private static final int MOST_COMMANDS = 20_000;
-    private static final long MOST_BYTES = 16 << 20;
+    private static final long MOST_BYTES = HeapGate.FREE_BYTES;
 
     private final Spool spool;
     private final CommandScanner scanner = new CommandScanner(this);
@@ -21,6 +22,8 @@ final class StreamReader implements CommandScanner.Listener {
     private byte[] word = {};
     private int filled;
     private boolean whole;
+    /** Of the command that is being read. */
+    private long commandBytes;
 
     /** @param position the offset at which the stream begins */
     StreamReader(Spool spool, long position) {
@@ -31,6 +34,11 @@ final class StreamReader implements CommandScanner.Listener {
     /** The offset up to which it was read. */
     long position() {
         return position;
+    }
+
+    /** Whether it holds the beginning of a command for which it has entered the {@link HeapGate}. */
+    boolean holdsLargeCommand() {
+        return commandBytes > HeapGate.FREE_BYTES;
     }
 
     /**
@@ -64,6 +72,8 @@ final class StreamReader implements CommandScanner.Listener {
             int next;
             try {
                 next = scanner.scan(bytes, at);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             } catch (IllegalArgumentException e) {
                 throw new IOException("this is no replication stream: " + e.getMessage(), e);
             }
@@ -72,6 +82,8 @@ final class StreamReader implements CommandScanner.Listener {
             if (whole) {
                 commands.add(new StreamCommand(words, position));
                 words = new ArrayList<>();
+                word = new byte[0];
+                commandBytes = 0;
                 whole = false;
             }
         }
@@ -81,6 +93,14 @@ final class StreamReader implements CommandScanner.Listener {
     public void wordBegins(int index, long length) {
         if (length > Integer.MAX_VALUE - 64) {
             throw new IllegalArgumentException("a word has " + length + " bytes");
+        }
+        commandBytes += length;
+        if (holdsLargeCommand()) {
+            try {
+                HeapGate.enter();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
         word = new byte[(int) length];
         filled = 0;

@@ -115,6 +115,9 @@ public final class Serving {
             return Optional.of(primary + " is fenced: it refuses writes until " + endOfFence(said, managed) + ".");
         }
         int required = said.redundancy().required();
+        if (required == FenceValue.CUT_OVER) {
+            return Optional.of(primary + " refuses writes because an import has cut over to another cluster.");
+        }
         long linked = view.replicas().stream()
                 .filter(replica ->
                         replica.isUp() && replica.follows(view.primary().id()))

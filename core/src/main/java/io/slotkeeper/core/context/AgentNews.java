@@ -88,6 +88,12 @@ public final class AgentNews {
         return alikeAndGuarded.get();
     }
 
+    /** Whether the latest condition of any agent names an unfinished import. */
+    public boolean isImportReported() {
+        return conditions.values().stream()
+                .anyMatch(condition -> condition.unfinishedImport().isPresent());
+    }
+
     private boolean areAlike(Function<NodeCondition, Optional<SortedMap<String, String>>> kind) {
         return conditions.values().stream()
                         .map(kind)

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * DECLARATION_NOT_TAKEN  a node refuses a user or a setting that is declared for all
  * </pre>
  *
- * It also records the {@link ServerWarnings} in the history.
+ * It also records the {@link ServerWarnings} and {@link ImportWarnings} in the history.
  */
 public final class Differences {
     /** Who changes all nodes one after the other needs a moment. */
@@ -74,7 +74,9 @@ public final class Differences {
         Stream<ShardStatus.Finding> belongings = context.news().areBelongingsAlike()
                 ? Stream.empty()
                 : Stream.of(users(), functions(), refused()).flatMap(Optional::stream);
-        return Stream.concat(belongings, new ServerWarnings(context).current()).toList();
+        return Stream.of(belongings, new ServerWarnings(context).current(), new ImportWarnings(context).current())
+                .flatMap(Function.identity())
+                .toList();
     }
 
     private Optional<ShardStatus.Finding> users() {

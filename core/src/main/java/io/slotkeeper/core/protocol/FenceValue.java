@@ -8,6 +8,12 @@ public final class FenceValue {
     /** The setting that stores the fence. */
     public static final String SETTING = "min-replicas-to-write";
 
+    /**
+     * What {@code slotkeeper import} sets at its cut-over on a source that Slotkeeper manages. It is not a fence in the sense of this class, so every
+     * release treats it as the operator's own setting. It is also the highest value that is restored unchanged after a fence.
+     */
+    public static final int CUT_OVER = 55;
+
     private static final int HIGHEST = 255;
     private static final int LOWEST = 200;
 

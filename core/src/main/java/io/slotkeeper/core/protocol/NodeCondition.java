@@ -28,6 +28,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String CHANGED = "changed:";
     private static final String SERVER = "server";
     private static final String BOOT_GUARD = "boot-guard";
+    private static final String IMPORT_SOURCE = "import-source";
+    private static final String IMPORT_RUNNING = "import-running";
 
     public NodeCondition {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -123,6 +125,22 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         more.put(SERVER, release);
         more.put(BOOT_GUARD, guard.name());
         return new NodeCondition(agent, instance, more);
+    }
+
+    /** Returns a copy that reports the import whose marker key the node holds, if any. */
+    public NodeCondition withImport(Optional<UnfinishedImport> found) {
+        SortedMap<String, String> more = new TreeMap<>(facts);
+        found.ifPresent(unfinished -> {
+            more.put(IMPORT_SOURCE, unfinished.source());
+            more.put(IMPORT_RUNNING, Boolean.toString(unfinished.running()));
+        });
+        return new NodeCondition(agent, instance, more);
+    }
+
+    /** See {@link #withImport}; agents of 0.2 do not report it. */
+    public Optional<UnfinishedImport> unfinishedImport() {
+        return Optional.ofNullable(facts.get(IMPORT_SOURCE))
+                .map(source -> new UnfinishedImport(source, Boolean.parseBoolean(facts.get(IMPORT_RUNNING))));
     }
 
     /** The product and version of the server; agents of 0.2 do not report it. */

@@ -10,6 +10,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
@@ -31,7 +32,7 @@ final class Repairs {
 
     /** With a longer lag a primary that is cut off goes on for longer, and with none for ever. */
     static boolean needsOtherReplicas(RepairCase c) {
-        if (decidedReplicas(c).isEmpty()) {
+        if (decidedReplicas(c).isEmpty() || c.reported().redundancy().required() == FenceValue.CUT_OVER) {
             return false;
         }
         int required = requiredReplicas(c);

@@ -1,0 +1,86 @@
+package io.slotkeeper.core.overview;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.UnfinishedImport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warnings about {@code slotkeeper import}.
+ *
+ * <pre>
+ * IMPORT_RUNNING     an import into this cluster has not cut over yet
+ * IMPORT_INCOMPLETE  it has stopped before its cut-over
+ * CUT_OVER_FENCE     this cluster was the source of an import, and nodes still have the fence of its cut-over
+ * </pre>
+ */
+final class ImportWarnings {
+    private static final int MOST_NAMES = 5;
+
+    private final ClusterModel cluster;
+
+    ImportWarnings(ClusterModel cluster) {
+        this.cluster = cluster;
+    }
+
+    Stream<ShardStatus.Finding> current() {
+        return Stream.concat(unfinished().stream(), fenced().stream());
+    }
+
+    private Optional<ShardStatus.Finding> unfinished() {
+        if (!cluster.news().isImportReported()) {
+            return Optional.empty();
+        }
+        return cluster.state().map().shards().stream()
+                .map(shard -> cluster.sight(shard.primary()))
+                .flatMap(primary -> primary.condition().flatMap(NodeCondition::unfinishedImport).stream())
+                .findFirst()
+                .map(ImportWarnings::finding);
+    }
+
+    private static ShardStatus.Finding finding(UnfinishedImport found) {
+        String subject = found.source().isEmpty() ? "An import" : "An import from " + found.source();
+        return found.running()
+                ? new ShardStatus.Finding(
+                        "IMPORT_RUNNING", subject + " is running. Do not write to this cluster before its cut-over.")
+                : new ShardStatus.Finding(
+                        "IMPORT_INCOMPLETE",
+                        subject + " has stopped before its cut-over, so keys may be missing or outdated. Continue it"
+                                + " with `slotkeeper import --resume`, or delete the key " + UnfinishedImport.KEY
+                                + " to keep the data as it is.");
+    }
+
+    private Optional<ShardStatus.Finding> fenced() {
+        // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
+        if (cluster.detector().sessions().stream()
+                .noneMatch(session -> session.report()
+                        .view()
+                        .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
+                        .isPresent())) {
+            return Optional.empty();
+        }
+        List<String> names = cluster.state().nodes().values().stream()
+                .map(cluster::sight)
+                .filter(NodeSight::isUp)
+                .filter(node -> node.view()
+                        .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
+                        .isPresent())
+                .map(node -> node.node().label())
+                .sorted()
+                .toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        String listed = String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
+                + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+        return Optional.of(new ShardStatus.Finding(
+                "CUT_OVER_FENCE",
+                "An import has cut over from this cluster and fenced " + listed + " (" + FenceValue.SETTING + " "
+                        + FenceValue.CUT_OVER + "). To roll back, run CONFIG SET " + FenceValue.SETTING
+                        + " 0 on each of these nodes, replicas included."));
+    }
+}
