@@ -2,7 +2,7 @@ package io.slotkeeper.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.slotkeeper.core.resp.Answer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,13 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is done about the commands of a replication stream. */
 class BatchTest {
-    private static final KeyState LARGE = new KeyState(new byte[1 << 17], 0);
+    private static final int LARGE = 1 << 17;
 
     private final LargeKeys large = new LargeKeys();
-    private final Batch batch = new Batch(Databases.parse(List.of("0", "1=one:")), large, 0);
+    private final CommandKeys refused = new CommandKeys(words -> Answer.line('-', bytes("NOPERM")));
+    private final Batch batch = new Batch(Databases.parse(List.of("0", "1=one:")), key -> true, large, refused, 0);
     private long position;
 
-    private BatchTest add(String command) throws IOException {
+    private BatchTest add(String command) throws Exception {
         position += 10;
         batch.add(new StreamCommand(
                 Arrays.stream(command.split(" ", -1))
@@ -34,7 +35,7 @@ class BatchTest {
     }
 
     private String forwards() {
-        return batch.forwards().stream()
+        return batch.replays().stream()
                 .map(forward -> forward.command().stream()
                         .map(word -> new String(word, StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")))
@@ -42,14 +43,14 @@ class BatchTest {
     }
 
     @Test
-    void whatSaysAllThatAKeyHoldsIsPassedOn() throws IOException {
+    void whatSaysAllThatAKeyHoldsIsPassedOn() throws Exception {
         add("SET a 1").add("SET b 2 PXAT 9").add("DEL c d").add("MSET e 5 f 6");
         assertThat(forwards()).isEqualTo("SET a 1, SET b 2 PXAT 9, UNLINK c, UNLINK d, SET e 5, SET f 6");
         assertThat(batch.reread()).isEmpty();
     }
 
     @Test
-    void allOtherKeysAreReadAgain() throws IOException {
+    void allOtherKeysAreReadAgain() throws Exception {
         add("INCR a")
                 .add("SET b 2 KEEPTTL")
                 .add("SETEX c 9 v")
@@ -61,7 +62,7 @@ class BatchTest {
     }
 
     @Test
-    void theDeletionOfASlotNamesNoKeys() throws IOException {
+    void theDeletionOfASlotNamesNoKeys() throws Exception {
         add("CLUSTER SYNCSLOTS FINISH");
         assertThat(batch.hasTouchedAll()).isFalse();
         add("cluster flushslot 7");
@@ -69,7 +70,7 @@ class BatchTest {
     }
 
     @Test
-    void veryLongKeysAreReadAgainAndVeryLongValuesAreNot() throws IOException {
+    void veryLongKeysAreReadAgainAndVeryLongValuesAreNot() throws Exception {
         String word = "x".repeat(70_000);
         add("RENAME a" + word + " b" + word).add("MSETNX c " + word);
 
@@ -77,9 +78,8 @@ class BatchTest {
     }
 
     @Test
-    void aLargeKeyIsReadAgainAfterAllWereDeleted() throws IOException {
-        large.seen(key(0, "a"), LARGE);
-        large.copiedAt(key(0, "a"), 0);
+    void aLargeKeyIsReadAgainAfterAllWereDeleted() throws Exception {
+        large.onCopy(key(0, "a"), LARGE, false, 0, 0);
         add("FLUSHALL").add("HSET a f v");
 
         assertThat(forwards()).isEmpty();
@@ -87,13 +87,13 @@ class BatchTest {
     }
 
     @Test
-    void aKeyThatIsReadAgainGetsNoCommand() throws IOException {
+    void aKeyThatIsReadAgainGetsNoCommand() throws Exception {
         add("SET a 1").add("INCR a");
         assertThat(forwards()).isEmpty();
     }
 
     @Test
-    void databasesAreToldApart() throws IOException {
+    void databasesAreToldApart() throws Exception {
         add("SELECT 1")
                 .add("INCR a")
                 .add("SELECT 2")
@@ -105,7 +105,7 @@ class BatchTest {
     }
 
     @Test
-    void deletionsOfEverythingAreNoticedUnderAnyName() throws IOException {
+    void deletionsOfEverythingAreNoticedUnderAnyName() throws Exception {
         add("PING").add("MULTI").add("EXEC").add("REPLCONF GETACK *");
         assertThat(batch.hasTouchedAll()).isFalse();
         add("RENAMED-FLUSHALL ASYNC");
@@ -113,21 +113,49 @@ class BatchTest {
     }
 
     @Test
-    void aLargeKeyGetsTheCommandsBehindItsCopy() throws IOException {
-        large.seen(key(0, "big"), LARGE);
-        add("HSET big a 1");
-        assertThat(batch.reread()).as("until its offset is known").containsExactly(key(0, "big"));
-        large.copiedAt(key(0, "big"), 25);
-        Batch next = new Batch(Databases.parse(List.of()), large, 0);
-        next.add(new StreamCommand(List.of(bytes("HSET"), bytes("big"), bytes("b"), bytes("2")), 20));
-        next.add(new StreamCommand(List.of(bytes("HSET"), bytes("big"), bytes("c"), bytes("3")), 30));
-        assertThat(next.reread()).isEmpty();
-        assertThat(next.forwards())
-                .singleElement()
-                .satisfies(forward -> assertThat(forward.command().get(2)).isEqualTo(bytes("c")));
-        next.add(new StreamCommand(List.of(bytes("PEXPIREAT"), bytes("big"), bytes("9")), 40));
-        assertThat(next.reread()).as("a key that expires").containsExactly(key(0, "big"));
-        assertThat(next.forwards()).isEmpty();
+    void aLargeKeyGetsTheCommandsAfterItsCopy() throws Exception {
+        large.onCopy(key(0, "big"), LARGE, false, 15, 0);
+        add("HSET big a 1").add("HSET big b 2").add("PEXPIREAT big 9").add("PERSIST big");
+
+        assertThat(batch.reread()).isEmpty();
+        assertThat(forwards()).isEqualTo("HSET big b 2, PEXPIREAT big 9, PERSIST big");
+        assertThat(batch.replays()).map(Replay::expires).containsExactly(false, true, false);
+    }
+
+    @Test
+    void aCommandThatTheCopyMayContainIsNotReplayed() throws Exception {
+        large.onCopy(key(0, "big"), LARGE, false, 5, 0);
+        large.mayContain(key(0, "big"), 10);
+        add("RPUSH big a").add("RPUSH big b");
+
+        assertThat(forwards()).isEmpty();
+        assertThat(large.due()).containsExactly(key(0, "big"));
+    }
+
+    @Test
+    void aKeyThatWasExpensiveToReadWaitsForTheCutOver() throws Exception {
+        large.onCopy(key(0, "big"), LARGE, false, 0, 1_000_000_000L);
+        add("ZUNIONSTORE big 1 other");
+
+        assertThat(batch.reread()).doesNotContain(key(0, "big"));
+        assertThat(large.due()).isEmpty();
+        large.hurry(true);
+        assertThat(large.due()).containsExactly(key(0, "big"));
+    }
+
+    @Test
+    void aSmallListThatFillsALargeOneIsTrackedFromItsNextCopyOn() throws Exception {
+        large.onCopy(key(0, "done"), LARGE, false, 0, 0);
+        add("RPOPLPUSH working done");
+        assertThat(batch.reread()).containsExactly(key(0, "working"));
+        assertThat(large.due()).containsExactly(key(0, "done"));
+
+        large.onCopy(key(0, "working"), 0, false, position, 0);
+        large.onCopy(key(0, "done"), LARGE, false, position, 0);
+        add("LPUSH working job").add("LMOVE working done LEFT RIGHT");
+        assertThat(forwards()).isEqualTo("LPUSH working job, LPOP working");
+        assertThat(batch.replays().get(1).push().map(Replay::name)).contains("RPUSH");
+        assertThat(large.due()).isEmpty();
     }
 
     private static byte[] bytes(String text) {
@@ -135,7 +163,7 @@ class BatchTest {
     }
 
     @Test
-    void commandsAreReadFromPieces(@TempDir Path directory) throws IOException {
+    void commandsAreReadFromPieces(@TempDir Path directory) throws Exception {
         byte[] stream = bytes("*1\r\n$4\r\nPING\r\n*3\r\n$3\r\nSET\r\n$1\r\na\r\n$0\r\n\r\n");
         try (Spool spool = new Spool(directory)) {
             StreamReader reader = new StreamReader(spool, 100);

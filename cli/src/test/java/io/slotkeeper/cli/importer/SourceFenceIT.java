@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.cli.node.NodeAccess;
+import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -14,6 +17,7 @@ import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +58,25 @@ class SourceFenceIT {
 
         await().atMost(SOON).ignoreExceptions().untilAsserted(() -> source.command("SET", "key", "v"));
         assertThat(fence.keep()).isFalse();
+    }
+
+    @Test
+    void aManagedSourceGetsAValueThatItsLeaderLeavesAlone() throws IOException {
+        source.command("CONFIG", "SET", "cluster-replica-no-failover", "yes");
+        SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), true);
+        try (SourceFence managed = SourceFence.around(List.of(node), OPEN, warning -> {})) {
+            managed.shutFor(SOON.toNanos());
+            managed.keep();
+            String value = source.config(FenceValue.SETTING);
+
+            assertThat(FenceValue.isFence(value)).isFalse();
+            assertThat(FenceValue.requiredReplicas(FenceValue.over(Integer.parseInt(value))))
+                    .hasToString(value);
+            assertThatThrownBy(() -> source.command("SET", "key", "v")).hasMessageStartingWith("NOREPLICAS");
+
+            source.command("CONFIG", "SET", FenceValue.SETTING, "0");
+            assertThatThrownBy(managed::requireRefusal).hasMessageContaining("accepts writes again");
+        }
     }
 
     @Test

@@ -46,8 +46,16 @@ class SourceReaderIT {
         server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
         source = new RedisProbe(server.address());
         source.command("SET", "kept", "v");
-        reader = new SourceReader(
-                new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false), OPEN);
+        SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false);
+        ImportOptions importing = new ImportOptions(
+                SourceAddress.parse(server.address().toString()),
+                OPEN,
+                Databases.parse(List.of()),
+                Optional.empty(),
+                new ImportOptions.Managed(false, false),
+                directory,
+                message -> {});
+        reader = SourceServers.continuing(List.of(), List.of(node), importing).reader(node);
         reader.ask("PING");
         script = new LongScript(server.address());
     }

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.cli.HalfMoved;
 import io.slotkeeper.testkit.FreePorts;
@@ -25,8 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -146,15 +145,11 @@ class ImportIT {
         }
     }
 
-    /** Its stream begins at 0 again, and it has forgotten that it was to notify. */
-    @ParameterizedTest
-    @ValueSource(strings = {"+psync", "-psync"})
-    void aSourceThatRestartsIsFollowedAsBefore(String right, SystemCluster cluster) {
-        start(
-                "appendonly yes",
-                "appendfsync always",
-                "rdbcompression no",
-                "user default on nopass ~* &* +@all " + right);
+    /** Its replication backlog is gone, so only a new copy brings what it has been written since. */
+    @Test
+    void aSourceThatRestartsWithAllItsDataIsFollowedAsBefore(SystemCluster cluster) {
+        assumeTrue(RedisBinary.find().major() >= 7, "older primaries forget their replication history at a restart");
+        start("rdbcompression no");
         List<String> words =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
@@ -163,15 +158,16 @@ class ImportIT {
             atSource("HSET", "large", "filling", "x".repeat(200_000));
             Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
 
-            // Only a copy that begins after the restart brings this key.
             importing.freeze();
+            atSource("SAVE");
             source.restart().awaitAnswering(SystemCluster.SOON);
-            atSource("SET", "unheard", "v");
-            importing.thaw();
-            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("unheard"));
+            // This overruns the backlog. As by default, the server waits before it begins the full sync.
+            atSource("SET", "long", "x".repeat(12_000_000));
+            atSource("CONFIG", "SET", "repl-diskless-sync-delay", "2");
             atSource("HSET", "large", "late", "v");
             atSource("SET", "late", "v");
             importing.enter();
+            importing.thaw();
 
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
@@ -181,30 +177,25 @@ class ImportIT {
         }
     }
 
-    /** How far the import has come in the former stream says nothing of the new one. */
     @Test
-    void theCutOverWaitsForASourceThatHasRestarted(SystemCluster cluster) {
-        start("appendonly yes", "appendfsync always");
+    void manyMediumValuesFitIntoASmallHeap(SystemCluster cluster) {
+        start("rdbcompression no");
         List<String> words =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
-        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
-                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+        try (JavaProcess importing =
+                JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of("-Xmx64m"), words)) {
             importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
-            atSource("SET", "early", "x".repeat(1000));
-            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("early"));
-
-            importing.freeze();
-            source.restart().awaitAnswering(SystemCluster.SOON);
-            // As by default, the server lets a replica wait before it says that the stream cannot go on.
-            atSource("CONFIG", "SET", "repl-diskless-sync-delay", "2");
-            atSource("SET", "late", "v");
+            // Small keys come first, so that no average predicts the size of the others.
+            atSource(
+                    "EVAL",
+                    "for i = 1, 300 do redis.call('SETRANGE', 'key' .. i, i > 256 and 2000000 or 0, 'x') end",
+                    "0");
             importing.enter();
-            importing.thaw();
 
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
                     .isZero();
-            assertThat(client.get("late")).isEqualTo("v");
+            assertThat(importing.output()).contains("300 keys in the cluster");
         }
     }
 
@@ -228,6 +219,11 @@ class ImportIT {
                     RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
                 importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
 
+                // The replica must have all that the import has seen.
+                try (RedisProbe primary = new RedisProbe(named.address())) {
+                    primary.command("SET", "early", "v");
+                    primary.command("WAIT", "1", "0");
+                }
                 named.kill9();
                 heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
                 Await.asserted(SystemCluster.SOON, () -> heir.command("SET", "late", "v"));

@@ -24,7 +24,7 @@ import redis.clients.jedis.Jedis;
 abstract class SourceAndCluster {
     private final String name;
     private final Predicate<RedisBinary> kind;
-    private Path temporary;
+    Path temporary;
     SystemCluster cluster;
     RedisServer server;
     Jedis source;
@@ -100,7 +100,7 @@ abstract class SourceAndCluster {
         succeed("restore", backup);
     }
 
-    private void succeed(String... words) {
+    void succeed(String... words) {
         CommandResult result = cluster.cli(words);
         assertThat(result.code()).as("%s", result).isZero();
     }

@@ -7,6 +7,7 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -54,6 +55,21 @@ class ServerConditionScenarioTest {
                         .contains("runs Redis 8.8.0, a newer version than"));
         switchOver(Optional.empty(), false);
         assertThat(cluster.primaryOf("s1")).isEqualTo(second);
+    }
+
+    @Test
+    void anUnfinishedImportIsAWarning() {
+        NodeCondition plain = NodeCondition.of(
+                primary.name(), primary.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty());
+        cluster.leader()
+                .step(new ControlEvent.ConditionReceived(
+                        plain.withImport(Optional.of(new UnfinishedImport("redis://old:6379", false)))));
+
+        assertThat(overview().warnings()).extracting(ShardStatus.Finding::code).containsExactly("IMPORT_INCOMPLETE");
+        assertThat(overview().text()).contains("redis://old:6379", "--resume");
+
+        cluster.leader().step(new ControlEvent.ConditionReceived(plain));
+        assertThat(overview().warnings()).isEmpty();
     }
 
     @ParameterizedTest

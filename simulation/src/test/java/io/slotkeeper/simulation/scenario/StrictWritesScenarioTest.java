@@ -6,6 +6,7 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ElectionKind;
@@ -59,6 +60,20 @@ class StrictWritesScenarioTest {
                 .isEqualTo(agent.node().role() == NodeRole.PRIMARY ? 1 : 0));
         assertThat(codes(cluster, "s1")).containsExactly(NEEDED);
         assertThat(cluster.write("s1", 10)).isTrue();
+    }
+
+    @Test
+    void theFenceOfAnImportStaysUntilTheOperatorLiftsIt() {
+        StagedCluster cluster = strict(1, 1);
+        cluster.agents().forEach(agent -> agent.node().requireReplicas(FenceValue.CUT_OVER));
+        cluster.run(10_000);
+
+        assertThat(cluster.agents()).allMatch(agent -> need(agent) == FenceValue.CUT_OVER);
+        assertThat(cluster.leader().loop().overview(cluster.leader().now()).warnings())
+                .anyMatch(warning -> warning.code().equals("CUT_OVER_FENCE"));
+
+        cluster.agents().forEach(agent -> agent.node().requireReplicas(0));
+        awaitNeed(cluster, "s1", 1);
     }
 
     @Test

@@ -1,0 +1,27 @@
+package io.slotkeeper.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.StringReader;
+import org.junit.jupiter.api.Test;
+
+/** What confirms the cut-over of an import. */
+class CutOverPromptTest {
+    private static boolean confirms(String input, boolean terminal) {
+        return new CutOverPrompt(new BufferedReader(new StringReader(input)), terminal, message -> {})
+                .awaitConfirmation();
+    }
+
+    @Test
+    void aTerminalNeedsTheWord() {
+        assertThat(confirms("\nls\n", true)).isFalse();
+        assertThat(confirms("\n yes\n", true)).isTrue();
+    }
+
+    @Test
+    void aPipeNeedsAnyLine() {
+        assertThat(confirms("", false)).isFalse();
+        assertThat(confirms("\n", false)).isTrue();
+    }
+}
