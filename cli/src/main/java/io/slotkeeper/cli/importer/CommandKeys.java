@@ -56,10 +56,9 @@ final class CommandKeys {
         if (info.size() <= STEP) {
             return KeyCommands.hasOneKey(name) ? Optional.of(new Range(1, 1, 1)) : Optional.empty();
         }
-        Range range = new Range(
-                (int) info.get(FIRST).integer(),
-                (int) info.get(LAST).integer(),
-                (int) info.get(STEP).integer());
+        Range range =
+                new Range((int) info.get(FIRST).integer(), (int) info.get(LAST).integer(), (int)
+                        info.get(STEP).integer());
         return has(info.get(FLAGS), "movablekeys") || range.first() <= 0 || range.step() <= 0
                 ? Optional.empty()
                 : Optional.of(range);

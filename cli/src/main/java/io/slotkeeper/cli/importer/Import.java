@@ -66,7 +66,8 @@ public final class Import {
     /** Does nothing yet. */
     public Import(ImportOptions options, RestoreTarget target) {
         this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
-        this.mark = new ImportMark(target, options.address(), options.databases().pattern());
+        this.mark =
+                new ImportMark(target, options.address(), options.databases().pattern());
         this.finder = new SourceFinder(options);
         this.source = new SourceWatch(finder);
         this.cutOver = new CutOver(context, mark);
@@ -139,13 +140,15 @@ public final class Import {
 
     private static String explain(IOException failure, boolean begun) {
         if (failure instanceof SourceHistory.DivergedException) {
-            return "The import has stopped: " + failure.getMessage() + ". The cluster may hold the only copy, so its keys"
-                    + " were left as they are. To keep them, delete the key " + ImportMark.NAME + " and use the cluster."
+            return "The import has stopped: " + failure.getMessage()
+                    + ". The cluster may hold the only copy, so its keys"
+                    + " were left as they are. To keep them, delete the key " + ImportMark.NAME
+                    + " and use the cluster."
                     + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
         if (failure instanceof Verification.DifferenceException) {
-            return "No cut-over: " + failure.getMessage() + ". The source accepts writes. Run again with --resume to copy"
-                    + " all keys again.";
+            return "No cut-over: " + failure.getMessage()
+                    + ". The source accepts writes. Run again with --resume to copy" + " all keys again.";
         }
         return begun
                 ? "The import has ended in the middle: " + failure.getMessage()

@@ -55,7 +55,8 @@ final class KeyReader {
 
     /** Skips keys that are not imported from this server. */
     void read(Collection<SourceKey> keys, Receiver receiver) throws IOException, InterruptedException {
-        for (List<SourceKey> page : SourceKey.pages(keys.stream().filter(source::owns).toList(), PAGE)) {
+        for (List<SourceKey> page :
+                SourceKey.pages(keys.stream().filter(source::owns).toList(), PAGE)) {
             long[] sizes = source.patiently(() -> sizes(page));
             int from = 0;
             while (from < page.size()) {

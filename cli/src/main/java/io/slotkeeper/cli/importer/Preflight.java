@@ -98,7 +98,8 @@ final class Preflight {
         long atSource = 0;
         for (SourceNode node : servers.nodes()) {
             try (SourceReader reader = servers.reader(node)) {
-                atSource += Keyspace.parse(reader.ask("INFO", "keyspace").text()).keys();
+                atSource +=
+                        Keyspace.parse(reader.ask("INFO", "keyspace").text()).keys();
             }
         }
         long here = context.target().keys() - 1;

@@ -23,8 +23,9 @@ final class SourceHistory {
         }
 
         static DivergedException at(SourcePosition position) {
-            return new DivergedException("the replication history of the source does not continue what was imported from "
-                    + position.address() + ", as after a restart or a failover that lost data");
+            return new DivergedException(
+                    "the replication history of the source does not continue what was imported from "
+                            + position.address() + ", as after a restart or a failover that lost data");
         }
     }
 

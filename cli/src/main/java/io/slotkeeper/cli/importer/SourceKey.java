@@ -18,8 +18,9 @@ final class SourceKey {
     /** Splits keys into lists of at most this size, each of one database. */
     static List<List<SourceKey>> pages(List<SourceKey> keys, int size) {
         List<List<SourceKey>> pages = new ArrayList<>();
-        for (List<SourceKey> group :
-                keys.stream().collect(Collectors.groupingBy(SourceKey::database)).values()) {
+        for (List<SourceKey> group : keys.stream()
+                .collect(Collectors.groupingBy(SourceKey::database))
+                .values()) {
             for (int from = 0; from < group.size(); from += size) {
                 pages.add(group.subList(from, Math.min(group.size(), from + size)));
             }

@@ -52,8 +52,7 @@ final class SourceReader implements Closeable {
         return (!node.clustered() || node.slots().contains(KeySlot.of(key.name()))) && databases.selects(key);
     }
 
-    static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer)
-            throws IOException {
+    static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer) throws IOException {
         if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
             throw new MovedException("the key '" + KeyText.of(key.name())
                     + "' has moved from " + link.node()

@@ -34,8 +34,18 @@ final class StreamMeaning {
     private static final Set<String> ACROSS = Set.of("MOVE", "COPY");
     /** They have one key, but a replay could give another result: they set a relative TTL, depend on the server version, or read undeclared keys. */
     private static final Set<String> NOT_REPLAYABLE = Set.of(
-            "EXPIRE", "PEXPIRE", "GETEX", "GETSET", "SET", "SETEX", "PSETEX", "RESTORE", "RESTORE-ASKING", "MOVE",
-            "MSETNX", "CMS.MERGE");
+            "EXPIRE",
+            "PEXPIRE",
+            "GETEX",
+            "GETSET",
+            "SET",
+            "SETEX",
+            "PSETEX",
+            "RESTORE",
+            "RESTORE-ASKING",
+            "MOVE",
+            "MSETNX",
+            "CMS.MERGE");
 
     private StreamMeaning() {}
 

@@ -53,7 +53,9 @@ final class ValueComparison {
         /** Returns errors that are about the value or an unknown command, and throws all others. */
         Answer read() throws IOException {
             Answer answer = link.read();
-            if (answer.isError() && !answer.code().equals("WRONGTYPE") && !answer.code().equals("ERR")) {
+            if (answer.isError()
+                    && !answer.code().equals("WRONGTYPE")
+                    && !answer.code().equals("ERR")) {
                 throw new RefusedByNodeException(link.node(), "a read of --verify", answer);
             }
             return answer;

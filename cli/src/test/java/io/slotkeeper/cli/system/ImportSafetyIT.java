@@ -69,7 +69,11 @@ class ImportSafetyIT extends SourceAndCluster {
             source.configSet("slowlog-log-slower-than", "0");
             source.configSet("slowlog-max-len", "10000");
             atSource("ZINCRBY board 1.5 player", "EXPIRE board 2000", "HINCRBYFLOAT hash balance 0.25");
-            atSource("RPOPLPUSH queue done", "RPOPLPUSH queue working", "SMOVE set small m", "SINTERSTORE common small set");
+            atSource(
+                    "RPOPLPUSH queue done",
+                    "RPOPLPUSH queue working",
+                    "SMOVE set small m",
+                    "SINTERSTORE common small set");
             source.lmove("done", "done", ListDirection.LEFT, ListDirection.RIGHT);
             awaitApplied();
 

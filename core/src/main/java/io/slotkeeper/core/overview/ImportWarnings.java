@@ -56,11 +56,10 @@ final class ImportWarnings {
 
     private Optional<ShardStatus.Finding> fenced() {
         // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
-        if (cluster.detector().sessions().stream()
-                .noneMatch(session -> session.report()
-                        .view()
-                        .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
-                        .isPresent())) {
+        if (cluster.detector().sessions().stream().noneMatch(session -> session.report()
+                .view()
+                .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
+                .isPresent())) {
             return Optional.empty();
         }
         List<String> names = cluster.state().nodes().values().stream()
