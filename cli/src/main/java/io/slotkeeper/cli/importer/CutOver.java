@@ -54,6 +54,9 @@ final class CutOver {
     Optional<Import.Result> attempt(Crew crew, Stability stability, Optional<Verification> verification)
             throws IOException, InterruptedException {
         ImportOptions options = context.options();
+        // The first count is slow in a cold JVM, and should not lengthen the pause.
+        crew.persistentKeys();
+        KeyCounts.inCluster(context.target());
         try (SourceFence fence = options.managed().writersStopped()
                 ? SourceFence.of(Map.of(), options.access())
                 : SourceFence.around(crew.nodes(), options.access(), context::report)) {

@@ -4,6 +4,7 @@ import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.node.NodeLink;
 import io.slotkeeper.cli.node.ShardNode;
 import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.resp.Answer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,11 +106,16 @@ final class SourceFence implements Closeable {
     }
 
     private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
-        Matcher found =
-                REPLICA.matcher(link(primary).require("INFO", "replication").text());
+        Answer replication = link(primary).require("INFO", "replication");
+        Matcher found = REPLICA.matcher(replication.text());
         while (found.find()) {
             ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
             try {
+                // Seen from this host, the address may belong to another server.
+                String history = link(replica).require("INFO", "replication").info("master_replid");
+                if (!history.equals(replication.info("master_replid"))) {
+                    throw new IOException("the server at that address does not replicate " + primary);
+                }
                 add(replica);
                 managed.add(replica);
             } catch (IOException e) {
