@@ -18,7 +18,8 @@ public final class KeyPattern {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    boolean matches(byte[] key) {
+    /** Whether the name of a key matches. */
+    public boolean matches(byte[] key) {
         return regex.matcher(latin(key)).matches();
     }
 

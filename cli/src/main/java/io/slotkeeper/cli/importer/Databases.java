@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.importer;
 
-import io.slotkeeper.cli.backup.KeyPatterns;
+import io.slotkeeper.cli.backup.KeyPattern;
 import io.slotkeeper.cli.node.KeyText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,8 @@ public final class Databases {
     private Databases(boolean chosen, Optional<String> pattern) {
         this.chosen = chosen;
         this.pattern = pattern;
-        this.matcher = pattern.map(KeyPatterns::matcher).orElse(name -> true);
+        this.matcher = pattern.<Predicate<byte[]>>map(glob -> new KeyPattern(glob)::matches)
+                .orElse(name -> true);
     }
 
     /**

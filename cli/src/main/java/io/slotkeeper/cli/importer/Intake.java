@@ -90,15 +90,16 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
             pipeline.send(KeySlot.of(name), sent, name.length, UNLINK, name);
             return;
         }
-        target.requireTakes(name, state.payload().length);
+        byte[] payload = target.dialect().adapt(state.payload());
+        target.requireTakes(name, payload.length);
         pipeline.send(
                 KeySlot.of(name),
                 sent,
-                state.payload().length,
+                payload.length,
                 RESTORE,
                 name,
                 bytes(Long.toString(state.expiresAtMillis())),
-                state.payload(),
+                payload,
                 ABSOLUTE,
                 REPLACE);
     }
