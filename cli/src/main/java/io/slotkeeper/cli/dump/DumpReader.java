@@ -3,8 +3,6 @@ package io.slotkeeper.cli.dump;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -67,13 +65,6 @@ public final class DumpReader {
             throw new DumpFormatException("it does not begin as a dump does");
         }
         this.version = Integer.parseInt(magic.replaceAll("[A-Z]", ""));
-    }
-
-    /** Whether a file begins as dumps do. */
-    public static boolean isDump(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return latin1(in.readNBytes(MAGIC)).matches(MAGICS);
-        }
     }
 
     /** Libraries of functions that were met until now: their code. */
