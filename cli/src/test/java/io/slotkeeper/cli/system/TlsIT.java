@@ -122,14 +122,14 @@ class TlsIT implements PrintLogs.Source {
             for (int i = 0; i < 2; i++) {
                 CommandRun saved = run(login, "backup", "--keep=1", "--to=" + shelf);
                 assertThat(saved.code()).as(saved.toString()).isZero();
-                assertThat(saved.err()).contains("1 backups are there now");
+                assertThat(saved.err()).contains("now holds 1 backups");
                 Await.pass(System.nanoTime(), Duration.ofSeconds(1));
             }
             node.command("DEL", key(SAVED, 7));
             CommandRun restored = run(login, "restore", shelf, "--match=key*{" + HashTags.forSlot(SAVED) + "}");
             assertThat(restored.out())
                     .as(restored.toString())
-                    .contains("1 keys restored; " + (KEYS - 1) + " were there");
+                    .contains("1 keys restored; " + (KEYS - 1) + " already existed");
             assertHolds(node, SAVED);
         }
         run("users", "remove", "saver");

@@ -30,8 +30,8 @@ class Valkey9DataIT extends SourceAndCluster {
         atSource("SET kept v", "SELECT 1", "SET other v", "SAVE");
         String dump = server.options().directory().resolve("dump.rdb").toString();
 
-        assertThat(cluster.cli("restore", dump).err()).contains("Nothing was restored", "--match '*'");
-        assertThat(cluster.cli("restore", dump, "--match=*").err()).contains("1 keys of other databases");
+        assertThat(cluster.cli("restore", dump).err()).contains("Nothing was restored", "--skip-other-databases");
+        assertThat(cluster.cli("restore", dump, "--match=*").err()).contains("1 keys of databases other than 0");
         assertThat(target.keys("*")).containsExactly("kept");
     }
 
