@@ -17,32 +17,39 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
-    <module>proptest</module>
-    <module>core</module>
-    <module>bus</module>
+    <module>libs/core</module>
+    <module>libs/resp</module>
+    <module>libs/transport</module>
+    <module>libs/command-line</module>
+    <module>libs/local-cluster</module>
+    <module>libs/admin-client</module>
+    <module>libs/transfer</module>
     <module>agent</module>
     <module>coordinator</module>
-    <module>testkit</module>
-    <module>simulation</module>
-    <module>client</module>
-    <module>client-jedis</module>
-    <module>client-lettuce</module>
-    <module>client-vertx</module>
     <module>cli</module>
     <module>k8s</module>
-    <module>bench</module>
     <module>dist</module>
+    <module>clients/base</module>
+    <module>clients/jedis</module>
+    <module>clients/lettuce</module>
+    <module>clients/vertx</module>
+    <module>clients/bom</module>
+    <module>testing/proptest</module>
+    <module>testing/testkit</module>
+    <module>testing/simulation</module>
+    <module>testing/system-tests</module>
+    <module>testing/bench</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- What a module may use of this project besides bus and, in its tests, testkit; the modules at the top override it. -->
+    <!-- What a module may use of this project besides core, resp, the transport and, in its tests, testkit; the modules at the top override it. -->
     <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
     <!-- What all may use; libraries for applications override it, for nothing of Hazelcast may come along with them. -->
     <layer.shared>io.slotkeeper:slotkeeper-bus</layer.shared>
-    <!-- What a module is built after, without seeing any of its classes. -->
-    <layer.after>io.slotkeeper:slotkeeper-core</layer.after>
+    <!-- What comes along with those. -->
+    <layer.transitive>io.slotkeeper:slotkeeper-core</layer.transitive>
+    <classes.directory>classes</classes.directory>
     <!-- Integration tests of so many classes at a time: more where they mostly wait, one where they need the whole machine. -->
     <it.forks>1</it.forks>
     <!-- The same for all other tests. -->
@@ -50,7 +57,7 @@
     <!-- The quick tier, as JUnit tag expressions; the profiles at the end select other tests. CONTRIBUTING.md describes the tiers. -->
     <tier.unit-tests>!full</tier.unit-tests>
     <tier.integration-tests>quick</tier.integration-tests>
-    <!-- Whether to skip the CDS archives (bench, and the JVMs of system tests) and the packages (dist). -->
+    <!-- Whether to skip the CDS archives (dist, and the JVMs of system tests) and the packages (dist). -->
     <rehearsal.skip>true</rehearsal.skip>
     <packages.skip>true</packages.skip>
     <!-- Most tests end before a compiler has earned what it costs; the modules that compute override it. -->
@@ -142,6 +149,31 @@
       <dependency>
         <groupId>io.slotkeeper</groupId>
         <artifactId>slotkeeper-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-command-line</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-local-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-admin-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-transfer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -363,6 +395,13 @@
         <groupId>com.github.codemonstur</groupId>
         <artifactId>embedded-redis</artifactId>
         <version>${embedded-redis.version}</version>
+        <!-- Only its server programs are used. -->
+        <exclusions>
+          <exclusion>
+            <groupId>redis.clients</groupId>
+            <artifactId>jedis</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>
@@ -425,6 +464,7 @@
   </dependencyManagement>
 
   <build>
+    <outputDirectory>${project.build.directory}/${classes.directory}</outputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -432,35 +472,14 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
-            <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each directory of sources. -->
-            <compilerId>javac-with-errorprone</compilerId>
             <proc>none</proc>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
               <!-- Concatenation through invokedynamic costs its first use milliseconds, and a failover is often a first use. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-Xep:ImmutableEnumChecker:OFF</arg>
-              <arg>-XepDisableWarningsInGeneratedCode</arg>
-              <arg>-XepExcludedPaths:.*/target/.*</arg>
             </compilerArgs>
           </configuration>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.plexus</groupId>
-              <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <version>2.15.0</version>
-            </dependency>
-            <dependency>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -544,7 +563,7 @@
                   <ignoredUnusedDeclaredDependency>org.junit.platform:junit-platform-suite</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.openjdk.jmh:jmh-generator-annprocess</ignoredUnusedDeclaredDependency>
                   <!-- Only orders the build. -->
-                  <ignoredUnusedDeclaredDependency>io.slotkeeper:slotkeeper-bus:pom</ignoredUnusedDeclaredDependency>
+                  <ignoredUnusedDeclaredDependency>io.slotkeeper:*:pom</ignoredUnusedDeclaredDependency>
                   <!-- Used through the testkit's Browser. -->
                   <ignoredUnusedDeclaredDependency>org.seleniumhq.selenium:*</ignoredUnusedDeclaredDependency>
                   <!-- Found through SLF4J's service loader. -->
@@ -588,13 +607,38 @@
                     <includes>
                       <include>${layer.shared}</include>
                       <include>${layer.may-use}</include>
-                      <include>${layer.after}</include>
+                      <include>${layer.transitive}</include>
+                      <include>io.slotkeeper:slotkeeper-core</include>
+                      <include>io.slotkeeper:slotkeeper-resp</include>
+                      <include>io.slotkeeper:slotkeeper-local-cluster:*:*:test</include>
                       <include>io.slotkeeper:slotkeeper-testkit:*:*:test</include>
                       <include>io.slotkeeper:slotkeeper-proptest:*:*:test</include>
                     </includes>
                     <message>Layer violation: agent, coordinator and client know core, never each other (CONTRIBUTING.md, "Layers").</message>
                   </bannedDependencies>
                 </rules>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <id>sbom</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+              <configuration>
+                <skip>${packages.skip}</skip>
+                <skipNotDeployed>false</skipNotDeployed>
+                <skipAttach>true</skipAttach>
+                <projectType>application</projectType>
+                <includeProvidedScope>false</includeProvidedScope>
+                <outputFormat>json</outputFormat>
               </configuration>
             </execution>
           </executions>
@@ -622,23 +666,79 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <!-- The static checks. Only the launcher's own build leaves them out. -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!launcher</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each directory of sources. -->
+                <compilerId>javac-with-errorprone</compilerId>
+                <compilerArgs combine.children="append">
+                  <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xep:ImmutableEnumChecker:OFF</arg>
+                  <arg>-XepDisableWarningsInGeneratedCode</arg>
+                  <arg>-XepExcludedPaths:.*/target/.*</arg>
+                </compilerArgs>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>2.15.0</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Unchecked classes have their own directory, so that the next checked build does not take them as up to date. -->
+    <profile>
+      <id>launcher</id>
+      <activation>
+        <property>
+          <name>launcher</name>
+        </property>
+      </activation>
+      <properties>
+        <classes.directory>unchecked-classes</classes.directory>
+      </properties>
+    </profile>
     <!-- As in the launcher: a call in the interpreter takes half the time. JVMs of other machines refuse the value. -->
     <profile>
       <id>small-stacks</id>
@@ -751,7 +851,7 @@
     <profile>
       <id>e2e</id>
       <modules>
-        <module>e2e</module>
+        <module>testing/e2e</module>
       </modules>
       <properties>
         <tier.unit-tests/>

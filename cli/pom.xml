@@ -13,10 +13,29 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-command-line</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-admin-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-transfer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-local-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-redis-client</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-core</artifactId>
@@ -35,26 +54,7 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-testkit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-client-jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-client-lettuce</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-client-vertx</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -73,41 +73,6 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-      <!-- The JDK's HTTP client replaces the two that the SDK brings. -->
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache5-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Loaded by the SDK for web identity tokens (IAM roles for service accounts). -->
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache5-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -116,33 +81,13 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.data</groupId>
-      <artifactId>spring-data-redis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -201,38 +146,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <slotkeeper.tests.skip-cds>${rehearsal.skip}</slotkeeper.tests.skip-cds>
-          </systemPropertyVariables>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <!-- AllOnSharedClustersIT runs these. -->
-            <exclude>**/system/AgentLossIT.java</exclude>
-            <exclude>**/system/ApplicationsIT.java</exclude>
-            <exclude>**/system/BackupIT.java</exclude>
-            <exclude>**/system/CoordinatorLossIT.java</exclude>
-            <exclude>**/system/DashboardDialogsIT.java</exclude>
-            <exclude>**/system/DashboardIT.java</exclude>
-            <exclude>**/system/DeclarationsIT.java</exclude>
-            <exclude>**/system/ForeignChangeIT.java</exclude>
-            <exclude>**/system/ImportIT.java</exclude>
-            <exclude>**/system/InterfacesIT.java</exclude>
-            <exclude>**/system/MaintenanceIT.java</exclude>
-            <exclude>**/system/MigrationIT.java</exclude>
-            <exclude>**/system/MovingKeysIT.java</exclude>
-            <exclude>**/system/NetworkCutIT.java</exclude>
-            <exclude>**/system/PrimaryCrashIT.java</exclude>
-            <exclude>**/system/ProcessFaultsIT.java</exclude>
-            <exclude>**/system/StreamIT.java</exclude>
-            <exclude>**/system/SwitchoverIT.java</exclude>
-            <exclude>**/system/TopologyPortIT.java</exclude>
-          </excludes>
-        </configuration>
       </plugin>
     </plugins>
   </build>

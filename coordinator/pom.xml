@@ -19,6 +19,10 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-resp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-core</artifactId>
     </dependency>
     <dependency>

@@ -24,20 +24,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
     <!-- For the build alone: it is not installed. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- What only images need has an archive of its own. -->
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-k8s</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -73,21 +63,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>libraries-for-kubernetes</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/kubernetes</outputDirectory>
-              <includeScope>provided</includeScope>
-              <!-- Of the build alone. -->
-              <excludeArtifactIds>commons-compress,commons-codec,commons-io,commons-lang3</excludeArtifactIds>
-              <useRepositoryLayout>true</useRepositoryLayout>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-          <execution>
             <id>no-unused-dependency</id>
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
@@ -96,8 +71,8 @@
               <ignoredNonTestScopedDependencies combine.children="append">
                 <!-- Comes with the command line, which reads its settings with it; tests read compose.yaml. -->
                 <ignoredNonTestScopedDependency>org.yaml:snakeyaml</ignoredNonTestScopedDependency>
-                <!-- Comes with the command line, whose quickstart runs servers with it; tests take their ports from it. -->
-                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-testkit</ignoredNonTestScopedDependency>
+                <!-- Comes with the command line; tests take their ports from it. -->
+                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-local-cluster</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
@@ -118,10 +93,46 @@
               <target>
                 <delete dir="${project.build.directory}/libraries"/>
                 <delete dir="${project.build.directory}/kubernetes"/>
+                <delete file="${project.build.directory}/bom.json"/>
                 <!-- The Dockerfile adds every archive that it finds, including those of an earlier version. -->
                 <delete>
                   <fileset dir="${project.build.directory}" includes="slotkeeper*.tar.gz slotkeeper*.deb" excludes="*-${project.version}.tar.gz *_${project.version}_all.deb"/>
                 </delete>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- target/lib is what the launcher runs in a source tree. -->
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.slotkeeper.dist.LibDirectory" classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <arg file="${project.basedir}"/>
+                  <arg value="${project.version}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- After the jar. Where no cluster can be started the build is good all the same: servers only start more slowly. -->
+            <id>class-archives</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${rehearsal.skip}</skip>
+              <target>
+                <exec executable="${project.basedir}/../slotkeeper" osfamily="unix" failifexecutionfails="false" timeout="180000" output="${project.build.directory}/rehearse.log">
+                  <arg value="rehearse"/>
+                  <env key="JAVA_HOME" value="${java.home}"/>
+                  <env key="SLOTKEEPER_SKIP_BUILD" value="1"/>
+                </exec>
               </target>
             </configuration>
           </execution>
@@ -149,7 +160,178 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <slotkeeper.tests.maven>offline=${settings.offline}</slotkeeper.tests.maven>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.vafer</groupId>
+        <artifactId>jdeb</artifactId>
+        <version>1.15</version>
+        <executions>
+          <execution>
+            <id>debian-package</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jdeb</goal>
+            </goals>
+            <configuration>
+              <skip>${packages.skip}</skip>
+              <attach>false</attach>
+              <deb>${project.build.directory}/slotkeeper_[[version]]_all.deb</deb>
+              <controlDir>${project.basedir}/src/main/files/debian</controlDir>
+              <dataSet>
+                <data>
+                  <type>archive</type>
+                  <src>${project.build.directory}/debian-data.tar</src>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The launcher builds the operator only for the commands that need it. Packages have it in an archive of its own. -->
+    <profile>
+      <id>operator</id>
+      <activation>
+        <property>
+          <name>!without-operator</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.slotkeeper</groupId>
+          <artifactId>slotkeeper-k8s</artifactId>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>libraries-for-kubernetes</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/kubernetes</outputDirectory>
+                  <includeScope>provided</includeScope>
+                  <!-- Of the build alone. -->
+                  <excludeArtifactIds>commons-compress,commons-codec,commons-io,commons-lang3</excludeArtifactIds>
+                  <useRepositoryLayout>true</useRepositoryLayout>
+                  <overWriteSnapshots>true</overWriteSnapshots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Images without a Docker daemon: ./mvnw -DskipTests -P images package -Dimage.repository=REGISTRY/PATH -->
+    <profile>
+      <id>images</id>
+      <properties>
+        <image.repository>ghcr.io/slotkeeper</image.repository>
+        <image.tag>latest</image.tag>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <version>3.5.2</version>
+            <configuration>
+              <from>
+                <image>eclipse-temurin:17-jre</image>
+              </from>
+              <extraDirectories>
+                <paths>
+                  <path>
+                    <from>${project.basedir}/..</from>
+                    <into>/usr/local/bin</into>
+                    <includes>slotkeeper</includes>
+                  </path>
+                  <path>
+                    <from>${project.build.directory}/lib</from>
+                    <into>/usr/local/lib</into>
+                    <excludes>*.jsa</excludes>
+                  </path>
+                </paths>
+                <permissions>
+                  <permission>
+                    <file>/usr/local/bin/slotkeeper</file>
+                    <mode>755</mode>
+                  </permission>
+                </permissions>
+              </extraDirectories>
+              <container>
+                <user>999:999</user>
+              </container>
+            </configuration>
+            <executions>
+              <execution>
+                <id>agent-image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build</goal>
+                </goals>
+                <configuration>
+                  <to>
+                    <image>${image.repository}/agent:${image.tag}</image>
+                  </to>
+                  <container>
+                    <entrypoint>slotkeeper,agent</entrypoint>
+                  </container>
+                </configuration>
+              </execution>
+              <execution>
+                <id>coordinator-image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build</goal>
+                </goals>
+                <configuration>
+                  <to>
+                    <image>${image.repository}/coordinator:${image.tag}</image>
+                  </to>
+                  <container>
+                    <entrypoint>slotkeeper,coordinator</entrypoint>
+                  </container>
+                </configuration>
+              </execution>
+              <execution>
+                <id>operator-image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build</goal>
+                </goals>
+                <configuration>
+                  <to>
+                    <image>${image.repository}/operator:${image.tag}</image>
+                  </to>
+                  <container>
+                    <entrypoint>slotkeeper,operator</entrypoint>
+                  </container>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -13,9 +13,10 @@
 
   <properties>
     <unit.forks>2</unit.forks>
-    <!-- Of cli only the way in which commands are added; the operator talks to coordinators by REST. -->
-    <layer.may-use>io.slotkeeper:slotkeeper-cli</layer.may-use>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <!-- The operator talks to the coordinators only through their REST API. -->
+    <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
+    <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
+    <layer.transitive>io.slotkeeper:slotkeeper-client</layer.transitive>
     <!-- For the tests alone: the mock API server is written for Vert.x 4. No Vert.x is in this module's run-time class path. -->
     <vertx.version>4.5.24</vertx.version>
     <netty.version>4.1.130.Final</netty.version>
@@ -35,27 +36,24 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-cli</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>slotkeeper-command-line</artifactId>
     </dependency>
-    <!-- The commands read files with it. -->
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-admin-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-resp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-local-cluster</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
@@ -87,18 +85,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <!-- For free ports only. -->
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-testkit</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -170,100 +156,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
     </plugins>
   </build>
-
-  <!-- Images without a Docker daemon, the same as those of deploy/images/Dockerfile:
-       ./mvnw -DskipTests -P images package -Dimage.repository=REGISTRY/PATH -->
-  <profiles>
-    <profile>
-      <id>images</id>
-      <properties>
-        <image.repository>ghcr.io/slotkeeper</image.repository>
-        <image.tag>latest</image.tag>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.2</version>
-            <configuration>
-              <from>
-                <image>eclipse-temurin:17-jre</image>
-              </from>
-              <extraDirectories>
-                <paths>
-                  <path>
-                    <from>${project.basedir}/..</from>
-                    <into>/usr/local/bin</into>
-                    <includes>slotkeeper</includes>
-                  </path>
-                </paths>
-                <permissions>
-                  <permission>
-                    <file>/usr/local/bin/slotkeeper</file>
-                    <mode>755</mode>
-                  </permission>
-                </permissions>
-              </extraDirectories>
-              <container>
-                <user>999:999</user>
-                <environment>
-                  <SLOTKEEPER_CLASS_PATH>/app/resources:/app/classes:/app/libs/*</SLOTKEEPER_CLASS_PATH>
-                </environment>
-              </container>
-            </configuration>
-            <executions>
-              <execution>
-                <id>agent-image</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>build</goal>
-                </goals>
-                <configuration>
-                  <to>
-                    <image>${image.repository}/agent:${image.tag}</image>
-                  </to>
-                  <container>
-                    <entrypoint>slotkeeper,agent</entrypoint>
-                  </container>
-                </configuration>
-              </execution>
-              <execution>
-                <id>coordinator-image</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>build</goal>
-                </goals>
-                <configuration>
-                  <to>
-                    <image>${image.repository}/coordinator:${image.tag}</image>
-                  </to>
-                  <container>
-                    <entrypoint>slotkeeper,coordinator</entrypoint>
-                  </container>
-                </configuration>
-              </execution>
-              <execution>
-                <id>operator-image</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>build</goal>
-                </goals>
-                <configuration>
-                  <to>
-                    <image>${image.repository}/operator:${image.tag}</image>
-                  </to>
-                  <container>
-                    <entrypoint>slotkeeper,operator</entrypoint>
-                  </container>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

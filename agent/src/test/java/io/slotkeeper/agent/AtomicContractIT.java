@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SyncGuard;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;

@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.Resumed;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.function.UnaryOperator;

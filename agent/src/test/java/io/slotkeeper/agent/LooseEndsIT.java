@@ -14,10 +14,10 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.HashTags;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
-import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ class LooseEndsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    @MethodSource("io.slotkeeper.local.RedisBinary#all")
     void keysAreCountedWhetherTheirSlotsAreMarkedOrNotAndNoMarkChanges(RedisBinary binary) {
         try (AgentHarness harness = formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
@@ -138,7 +138,7 @@ class LooseEndsIT {
 
     /** A node that keeps forgetting the slots' owner closes their marks as this test does, and Redis 8 hides their keys then. */
     @ParameterizedTest
-    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    @MethodSource("io.slotkeeper.local.RedisBinary#all")
     void copiesAreNotTakenForDeletedWhenTheirMarksGo(RedisBinary binary) {
         try (AgentHarness harness = formed(binary);
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {

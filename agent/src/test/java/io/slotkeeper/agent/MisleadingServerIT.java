@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.Ballast;
-import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;

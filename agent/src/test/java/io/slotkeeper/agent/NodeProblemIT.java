@@ -12,8 +12,8 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
@@ -120,7 +120,7 @@ class NodeProblemIT {
 
     /** A loading server answers a client's first PING with an error. */
     @ParameterizedTest
-    @MethodSource("io.slotkeeper.testkit.RedisBinary#all")
+    @MethodSource("io.slotkeeper.local.RedisBinary#all")
     void serverThatLoadsItsDataIsLoading(RedisBinary binary) {
         assumeTrue(binary.major() >= 7, "a small data set keeps this server from answering while it loads it");
         try (AgentHarness harness = new AgentHarness(binary, 1, options -> options.withLine("key-load-delay 200000")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.WriteObstacle;
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import io.vertx.core.Future;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -10,9 +10,9 @@ import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.Login;
-import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;
@@ -68,8 +68,7 @@ class TlsNodesIT {
             harness.startAgent(harness.options(0).withTls(tls));
             harness.awaitView(0, view -> true);
             RedisServer seen = harness.redis.server(1);
-            try (RedisProbe probe =
-                    new RedisProbe(seen.address(), seen.options().login())) {
+            try (RedisProbe probe = new RedisProbe(seen.address(), Login.to(seen.options()))) {
                 Order look = new Order.Look(new Endpoint(
                         new NodeId(probe.command("CLUSTER", "MYID").toString()), "127.0.0.1", seen.port(), 1));
                 Awaitility.await().untilAsserted(() -> {
@@ -112,7 +111,7 @@ class TlsNodesIT {
         String gate = Integer.toString(harness.last(0).guarding().importPort());
         try (RedisProbe source = new RedisProbe(
                 harness.redis.server(1).address(),
-                harness.redis.server(1).options().login())) {
+                Login.to(harness.redis.server(1).options()))) {
             source.command("CLUSTER", "ADDSLOTS", "12182");
             Awaitility.await().ignoreExceptions().until(() -> "OK".equals(source.command("SET", "foo", "1")));
             assertThatThrownBy(() -> source.command("MIGRATE", "127.0.0.1", gate, "foo", "0", "1000"))

@@ -6,6 +6,9 @@ import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.AgentCommand;
 import io.slotkeeper.cli.server.CoordinatorCommand;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.SubcommandProvider;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -40,7 +43,7 @@ public final class Cli {
     }
 
     /** With the command that these words begin with; with all of them if they begin with none, or with one that looks at the others. */
-    static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
+    public static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
         List<Entry> all =
                 server(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
         return IntStream.of(2, 1)

@@ -1,6 +1,8 @@
 package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfiguredDefaults;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import picocli.CommandLine;

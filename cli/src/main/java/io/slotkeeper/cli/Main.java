@@ -1,6 +1,7 @@
 package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.process.DefaultLauncher;
+import io.slotkeeper.commandline.ExitCode;
 
 /** The {@code slotkeeper} command. */
 public final class Main {

@@ -1,15 +1,9 @@
 package io.slotkeeper.cli;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,11 +13,9 @@ import java.util.stream.Collectors;
  */
 public enum ServerClassPath {
     AGENT("ratis"),
-    COORDINATOR("jna");
+    COORDINATOR("jna|vertx-redis-client");
 
-    private static final String OF_NO_SERVER = "kubernetes|operator-framework|jmh|commons-math3"
-            + "|java-diff-utils|zjsonpatch|snakeyaml-engine|jackson-datatype|jopt-simple|gson|json|commons-pool2|redis-authx"
-            + "|lettuce|reactor|jedis|vertx-redis-client|embedded-redis|slotkeeper-(k8s|simulation|client)"
+    private static final String OF_NO_SERVER = "kubernetes|embedded-redis|slotkeeper-(client|transfer)"
             // The AWS SDK.
             + "|s3|sts|aws|sdk-core|annotations|arns|auth|checksums|crt-core|endpoints-spi|eventstream|http-auth|http-client-spi"
             + "|identity-spi|metrics-spi|profiles|protocol-core|regions|retries|third-party-jackson-core|url-connection-client|utils";
@@ -37,25 +29,6 @@ public enum ServerClassPath {
     /** Its name beside {@code slotkeeper.jar}; it holds nothing but the names of other jars. */
     public String jar() {
         return name().toLowerCase(Locale.ROOT) + ".jar";
-    }
-
-    /** Writes the jar of each server beside the one that the argument names; the build calls it. */
-    public static void main(String[] args) throws IOException {
-        for (ServerClassPath server : values()) {
-            server.writeBeside(Path.of(args[0]));
-        }
-    }
-
-    private void writeBeside(Path program) throws IOException {
-        Manifest manifest;
-        try (JarFile jar = new JarFile(program.toFile())) {
-            manifest = jar.getManifest();
-        }
-        Attributes main = manifest.getMainAttributes();
-        main.put(Attributes.Name.CLASS_PATH, within(main.getValue(Attributes.Name.CLASS_PATH)));
-        try (OutputStream out = Files.newOutputStream(program.resolveSibling(jar()))) {
-            new JarOutputStream(out, manifest).close();
-        }
     }
 
     /** What the server needs of a manifest's class path. */

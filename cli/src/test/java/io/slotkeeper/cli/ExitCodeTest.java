@@ -2,6 +2,7 @@ package io.slotkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

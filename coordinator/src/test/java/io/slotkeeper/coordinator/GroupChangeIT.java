@@ -9,7 +9,7 @@ import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

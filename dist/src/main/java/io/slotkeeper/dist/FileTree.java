@@ -5,21 +5,24 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
-import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 
 /** Files as they are to be installed. Of one build all bytes are the same, whenever and by whomever it is made. Used by one thread. */
 final class FileTree {
     static final int PROGRAM = 0755;
     static final int TEXT = 0644;
+    /** The time of all files, so that the same sources give the same bytes. */
+    static final long MODIFIED_MILLIS = Instant.parse("2026-11-22T00:00:00Z").toEpochMilli();
 
     private final SortedMap<String, Entry> entries = new TreeMap<>();
-    private final long modifiedMillis;
 
     private static final class Entry {
         private final int mode;
@@ -31,11 +34,6 @@ final class FileTree {
             this.content = content;
             this.link = link;
         }
-    }
-
-    /** @param modifiedMillis the time that all files bear */
-    FileTree(long modifiedMillis) {
-        this.modifiedMillis = modifiedMillis;
     }
 
     FileTree add(String path, int mode, byte[] content) {
@@ -63,24 +61,25 @@ final class FileTree {
         return this;
     }
 
-    Collection<String> paths() {
-        return entries.keySet();
+    /** Replaces a directory with these regular files. New files are created, so running processes keep the old ones. */
+    void replace(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> old = Files.walk(directory)) {
+                for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
+        }
+        for (Map.Entry<String, Entry> each : entries.entrySet()) {
+            Path file = directory.resolve(each.getKey());
+            Files.createDirectories(file.getParent());
+            Files.write(file, each.getValue().content);
+        }
     }
 
-    byte[] content(String path) {
-        return entries.get(path).content;
-    }
-
-    /** Kibibytes when installed. */
-    long kibibytes() {
-        return entries.values().stream()
-                .mapToLong(entry -> entry.content.length / 1024 + 1)
-                .sum();
-    }
-
-    /** Writes a compressed archive, owned by root. */
+    /** Writes a tar archive and closes the stream. All files are owned by root. */
     void writeTo(OutputStream out, String below) throws IOException {
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(out), "UTF-8")) {
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             SortedMap<String, Entry> all = new TreeMap<>();
             entries.forEach((path, entry) -> {
@@ -103,7 +102,7 @@ final class FileTree {
             header.setLinkName(entry.link);
         }
         header.setMode(entry.mode);
-        header.setModTime(modifiedMillis);
+        header.setModTime(MODIFIED_MILLIS);
         header.setIds(0, 0);
         header.setNames("root", "root");
         header.setSize(entry.content.length);

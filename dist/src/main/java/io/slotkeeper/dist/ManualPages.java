@@ -1,6 +1,6 @@
 package io.slotkeeper.dist;
 
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.ExitCode;
 import java.util.List;
 
 /** Manual pages of section 1, made of what the commands say of themselves. Stateless. */

@@ -1,9 +1,10 @@
 package io.slotkeeper.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the build has made is installed and used, as its readers do. */
 class PackagesIT {
-    private static final long LARGEST = 70_000_000;
+    /** Hazelcast, Ratis, the embedded server and the S3 client make up three quarters of this. */
+    private static final long LARGEST = 80_000_000;
+
     /** The agents' one is the tenth after the coordinator's. */
     private static final int CLUSTER_PORTS = 11;
 
@@ -145,8 +148,10 @@ class PackagesIT {
     void nothingOfTheTestsIsShippedAndAllIsNamed() throws Exception {
         Outcome listed = run("tar", "-tzf", only("slotkeeper-[0-9]*.tar.gz").toString());
         assertThat(listed.output())
-                .contains("bin/slotkeeper", "share/man/man1/slotkeeper-coordinator-backup.1", "slotkeeper.cdx.json")
+                .contains("bin/slotkeeper", "share/man/man1/slotkeeper-coordinator-backup.1", "lib/jvm/agent.args")
                 .doesNotContain(
+                        "slotkeeper-testkit",
+                        "jedis",
                         "slotkeeper-bench",
                         "slotkeeper-simulation",
                         "junit",
@@ -154,6 +159,10 @@ class PackagesIT {
                         "jmh",
                         "lettuce",
                         "kubernetes");
+        assumeFalse(
+                "offline=true".equals(System.getProperty("slotkeeper.tests.maven")),
+                "the CycloneDX plugin does not run offline");
+        assertThat(listed.output()).contains("slotkeeper.cdx.json");
     }
 
     private static Path only(String name) throws IOException {

@@ -15,7 +15,7 @@ import io.slotkeeper.k8s.mock.PodController;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler.Pace;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.core.resp.CommandScanner;
-import io.slotkeeper.core.resp.KeyCommands;
+import io.slotkeeper.resp.CommandScanner;
+import io.slotkeeper.resp.KeyCommands;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.Credentials;
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

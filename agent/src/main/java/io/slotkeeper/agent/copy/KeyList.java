@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;

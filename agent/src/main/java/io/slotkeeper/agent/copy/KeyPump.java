@@ -2,7 +2,7 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.core.migrate.CopyPace;
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

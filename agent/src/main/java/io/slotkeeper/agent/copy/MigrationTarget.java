@@ -11,7 +11,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

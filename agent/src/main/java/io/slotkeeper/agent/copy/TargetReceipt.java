@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;

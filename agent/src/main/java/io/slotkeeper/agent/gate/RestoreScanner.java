@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.gate;
 
-import io.slotkeeper.core.resp.CommandScanner;
+import io.slotkeeper.resp.CommandScanner;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

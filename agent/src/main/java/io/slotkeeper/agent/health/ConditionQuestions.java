@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.lease.LineageNote;
 import io.slotkeeper.core.protocol.WriteObstacle;
-import io.slotkeeper.core.resp.Keyspace;
+import io.slotkeeper.resp.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -12,7 +12,7 @@ import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Redundancy;
 import io.slotkeeper.core.protocol.Resumed;
 import io.slotkeeper.core.protocol.SyncGuard;
-import io.slotkeeper.core.resp.Keyspace;
+import io.slotkeeper.resp.Keyspace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

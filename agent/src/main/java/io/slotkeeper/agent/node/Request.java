@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
 
 /** A command to a node, encoded as it is built. Once it has all its arguments it may be sent any number of times, by any thread. */

@@ -8,7 +8,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MigrationTraits;
-import io.slotkeeper.core.resp.Keyspace;
+import io.slotkeeper.resp.Keyspace;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;

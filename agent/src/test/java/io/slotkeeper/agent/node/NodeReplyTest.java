@@ -2,7 +2,7 @@ package io.slotkeeper.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.resp.RespWriter;
+import io.slotkeeper.resp.RespWriter;
 import org.junit.jupiter.api.Test;
 
 class NodeReplyTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LocalRedisGroup;
-import io.slotkeeper.testkit.RedisBinary;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -7,8 +7,8 @@ import static io.slotkeeper.proptest.Generators.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.proptest.Property;
+import io.slotkeeper.resp.RespWriter;
 import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.process.NodeProcess.Introduction;
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisServer;
-import io.slotkeeper.testkit.RedisServerOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.ServerSocket;

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

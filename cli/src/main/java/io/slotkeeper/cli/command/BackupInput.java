@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.backup.BackupOpener;
-import io.slotkeeper.cli.backup.BackupSource;
-import io.slotkeeper.cli.storage.Storage;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.transfer.backup.BackupOpener;
+import io.slotkeeper.transfer.backup.BackupSource;
+import io.slotkeeper.transfer.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

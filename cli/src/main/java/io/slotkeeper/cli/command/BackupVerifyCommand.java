@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.backup.BackupContents;
-import io.slotkeeper.cli.backup.BackupSource;
-import io.slotkeeper.cli.backup.Declarations;
-import io.slotkeeper.cli.backup.Manifest;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.transfer.backup.BackupContents;
+import io.slotkeeper.transfer.backup.BackupSource;
+import io.slotkeeper.transfer.backup.Declarations;
+import io.slotkeeper.transfer.backup.Manifest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

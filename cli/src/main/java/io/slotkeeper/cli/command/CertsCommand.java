@@ -4,7 +4,7 @@ import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.Authority;
 import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Terminal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Style;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

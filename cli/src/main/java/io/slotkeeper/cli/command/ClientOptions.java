@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.ClientAccess;
-import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.admin.ClientAccess;
+import io.slotkeeper.admin.CoordinatorClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 
 /** {@code slotkeeper coordinator list}. */

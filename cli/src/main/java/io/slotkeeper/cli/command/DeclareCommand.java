@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.Terminal;
 import java.util.Map;
 
 /** A command that declares an ACL user or a setting for all nodes, or ends that. */

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.RestPaths;
-import io.slotkeeper.cli.config.DurationConverter;
+import io.slotkeeper.admin.RestPaths;
+import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;

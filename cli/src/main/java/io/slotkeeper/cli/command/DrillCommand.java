@@ -1,17 +1,17 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.ProblemException;
-import io.slotkeeper.cli.config.DurationConverter;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.cli.drill.Drill;
 import io.slotkeeper.cli.drill.DrillReport;
 import io.slotkeeper.cli.drill.DrillSettings;
 import io.slotkeeper.cli.drill.DrilledFault;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Style;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

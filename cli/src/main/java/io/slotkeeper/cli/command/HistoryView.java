@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

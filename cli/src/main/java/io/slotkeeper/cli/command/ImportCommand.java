@@ -1,16 +1,16 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.backup.RestoreTarget;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.importer.Databases;
-import io.slotkeeper.cli.importer.Import;
-import io.slotkeeper.cli.importer.ImportOptions;
-import io.slotkeeper.cli.importer.ImportPlan;
-import io.slotkeeper.cli.importer.SourceAddress;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.importer.Databases;
+import io.slotkeeper.transfer.importer.Import;
+import io.slotkeeper.transfer.importer.ImportOptions;
+import io.slotkeeper.transfer.importer.ImportPlan;
+import io.slotkeeper.transfer.importer.SourceAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 
 /** {@code slotkeeper nodes}. */

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Terminal;
 import java.util.Map;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;

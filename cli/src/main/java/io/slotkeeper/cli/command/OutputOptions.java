@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.ProblemException;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.Terminal;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;

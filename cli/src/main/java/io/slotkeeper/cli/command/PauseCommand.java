@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.config.DurationConverter;
+import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.RestPaths;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Style;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.RestPaths;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.RestPaths;
+import io.slotkeeper.admin.RestPaths;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.RedisAccess;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

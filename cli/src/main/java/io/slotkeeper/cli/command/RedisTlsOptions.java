@@ -1,9 +1,8 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.agent.RedisTls;
-import io.slotkeeper.cli.node.ClientTls;
-import io.slotkeeper.cli.node.NodeAccess;
 import io.slotkeeper.cli.process.TlsFiles;
+import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

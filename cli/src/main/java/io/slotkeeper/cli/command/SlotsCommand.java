@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.RestPaths;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.RestPaths;
+import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;

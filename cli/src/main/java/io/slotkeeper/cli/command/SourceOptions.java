@@ -1,10 +1,9 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.config.SecretFile;
-import io.slotkeeper.cli.importer.ImportOptions;
-import io.slotkeeper.cli.node.ClientTls;
-import io.slotkeeper.cli.node.NodeAccess;
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.commandline.SecretFile;
+import io.slotkeeper.transfer.importer.ImportOptions;
+import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

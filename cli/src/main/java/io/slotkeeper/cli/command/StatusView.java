@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.output.TextWrap;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.util.stream.Collectors;
 
 /** {@code GET /v1/status} for people. */

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.storage.Storage;
-import io.slotkeeper.cli.storage.StorageOptions;
+import io.slotkeeper.transfer.storage.Storage;
+import io.slotkeeper.transfer.storage.StorageOptions;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.config.DurationConverter;
-import io.slotkeeper.cli.config.SecretFile;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.SecretFile;
+import io.slotkeeper.commandline.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.FollowedSlots;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

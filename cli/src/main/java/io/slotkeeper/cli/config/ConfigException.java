@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.config;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 
 /** The configuration file cannot be used; the text names file, line, rule and remedy. */
 public final class ConfigException extends CommandFailure {

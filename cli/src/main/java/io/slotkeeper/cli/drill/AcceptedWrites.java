@@ -1,23 +1,22 @@
 package io.slotkeeper.cli.drill;
 
-import io.slotkeeper.testkit.Ack;
+import io.slotkeeper.cli.redis.NodeAddress;
 import java.util.List;
-import redis.clients.jedis.HostAndPort;
 
 /** What acknowledgements, in the order of their times, say about how long writes were held up. Times in nanoseconds. */
 final class AcceptedWrites {
     private AcceptedWrites() {}
 
     /** From the last write that one node took to the first that another took; -1 when no other took any. */
-    static long nanosToAnother(List<Ack> acks, HostAndPort former, long faultNanos) {
+    static long nanosToAnother(List<Ack> acks, NodeAddress former, long faultNanos) {
         long last = faultNanos;
         for (Ack ack : acks) {
-            boolean after = ack.times().acked() - faultNanos >= 0;
+            boolean after = ack.ackedNanos() - faultNanos >= 0;
             if (after && !ack.node().equals(former)) {
-                return ack.times().acked() - last;
+                return ack.ackedNanos() - last;
             }
             if (ack.node().equals(former)) {
-                last = ack.times().acked();
+                last = ack.ackedNanos();
             }
         }
         return -1;
@@ -27,9 +26,9 @@ final class AcceptedWrites {
     static long longestGap(List<Ack> acks, long faultNanos) {
         long longest = 0;
         for (int i = 1; i < acks.size(); i++) {
-            long acked = acks.get(i).times().acked();
+            long acked = acks.get(i).ackedNanos();
             if (acked - faultNanos >= 0) {
-                longest = Math.max(longest, acked - acks.get(i - 1).times().acked());
+                longest = Math.max(longest, acked - acks.get(i - 1).ackedNanos());
             }
         }
         return longest;

@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.drill;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.ProblemException;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.cli.output.Cell;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.RedisAccess;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

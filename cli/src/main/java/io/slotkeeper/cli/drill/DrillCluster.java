@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.Health;
-import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Health;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.drill;
 
-import io.slotkeeper.cli.CommandFailure;
 import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Style;
 import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.Style;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

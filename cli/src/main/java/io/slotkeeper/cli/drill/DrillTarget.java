@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.output.Json;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.redis.NodeAddress;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import redis.clients.jedis.HostAndPort;
 
 /**
  * A shard as it is now.
@@ -21,10 +21,10 @@ import redis.clients.jedis.HostAndPort;
  */
 record DrillTarget(
         String shard,
-        HostAndPort primary,
+        NodeAddress primary,
         String primaryAgent,
         String replicaAgent,
-        List<HostAndPort> nodes,
+        List<NodeAddress> nodes,
         List<Integer> slots) {
     private static final int SLOTS = 8;
 
@@ -51,19 +51,15 @@ record DrillTarget(
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "Shard " + id + " has no replica: nobody could take over. Name another by --shard."));
-        List<HostAndPort> nodes = new ArrayList<>(List.of(address(shard.path("primary"))));
-        Json.elements(shard.path("replicas")).forEach(node -> nodes.add(address(node)));
+        List<NodeAddress> nodes = new ArrayList<>(List.of(NodeAddress.of(shard.path("primary"))));
+        Json.elements(shard.path("replicas")).forEach(node -> nodes.add(NodeAddress.of(node)));
         return new DrillTarget(
                 id,
-                address(shard.path("primary")),
+                NodeAddress.of(shard.path("primary")),
                 agentOf(status, shard.path("primary")),
                 agentOf(status, replica),
                 nodes,
                 slots(shard.path("slots")));
-    }
-
-    private static HostAndPort address(JsonNode node) {
-        return new HostAndPort(Json.text(node.path("host")), node.path("port").asInt());
     }
 
     private static String agentOf(JsonNode status, JsonNode node) {

@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.output;
 
+import io.slotkeeper.commandline.Style;
+
 /**
  * A piece of a table.
  *

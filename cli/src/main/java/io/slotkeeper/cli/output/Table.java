@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.output;
 
+import io.slotkeeper.commandline.Paint;
+import io.slotkeeper.commandline.Style;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

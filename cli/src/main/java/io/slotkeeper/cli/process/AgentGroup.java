@@ -13,6 +13,7 @@ import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.HazelcastBus;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.map.Address;
 import io.vertx.core.Future;
 import java.util.ArrayList;

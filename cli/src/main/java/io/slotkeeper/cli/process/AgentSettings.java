@@ -2,6 +2,7 @@ package io.slotkeeper.cli.process;
 
 import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.protocol.DrillPermission;
 import java.time.Duration;
 import java.util.Optional;

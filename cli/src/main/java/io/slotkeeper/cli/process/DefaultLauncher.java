@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.process;
 
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.Coordinator;
 import io.slotkeeper.coordinator.CoordinatorOptions;
 import io.slotkeeper.core.options.ControlOptions;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.process;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -30,7 +30,7 @@ public record Starting(CompletableFuture<RunningPart> part, Runnable giveUp) {
         RunningPart running;
         try {
             running = Parts.await(part, what, timeout);
-        } catch (io.slotkeeper.cli.CommandFailure e) {
+        } catch (io.slotkeeper.commandline.CommandFailure e) {
             return part.isCompletedExceptionally() ? Optional.empty() : Optional.of(e.getMessage());
         }
         return Parts.stop(running, what, timeout);

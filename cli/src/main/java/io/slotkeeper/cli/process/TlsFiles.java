@@ -2,7 +2,7 @@ package io.slotkeeper.cli.process;
 
 import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.agent.TlsIdentity;
-import io.slotkeeper.cli.CommandFailure;
+import io.slotkeeper.commandline.CommandFailure;
 import java.nio.file.Path;
 import java.util.Optional;
 

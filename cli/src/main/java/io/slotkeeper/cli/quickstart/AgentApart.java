@@ -1,7 +1,5 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.Main;
 import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.process.AgentSettings;
@@ -9,7 +7,9 @@ import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningPart;
 import io.slotkeeper.cli.process.Starting;
-import io.slotkeeper.testkit.ProcessReaper;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.local.ProcessReaper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

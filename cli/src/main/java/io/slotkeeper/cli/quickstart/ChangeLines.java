@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.FollowedSlots;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.FollowedSlots;
 import io.slotkeeper.cli.command.ChangeView;
-import io.slotkeeper.cli.process.StopSignal;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.StopSignal;
 
 /**
  * Prints every change of the slot map as lines, where there is no terminal to draw on.

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.testkit.JavaCommand;
-import io.slotkeeper.testkit.ProcessReaper;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.local.JavaCommand;
+import io.slotkeeper.local.ProcessReaper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ record ClassList(List<String> lines) {
      */
     private static final Pattern OF_NO_COORDINATOR =
             Pattern.compile("(@lambda-proxy )?io/slotkeeper/cli/AllCommands.*|(@lambda-proxy )?("
-                    + "io/slotkeeper/(agent|client|testkit|cli/(backup|client|command(?!/StandardOptions)|drill|importer|node|quickstart))"
+                    + "io/slotkeeper/(agent|client|admin|local|transfer|cli/(command(?!/StandardOptions)|drill|quickstart))"
                     + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
                     + "|io/netty/handler/(ssl|codec/(compression|http/websocketx))"
                     + "|io/vertx/core/http/impl(?=/.*WebSocket)"

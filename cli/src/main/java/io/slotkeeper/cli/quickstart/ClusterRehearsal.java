@@ -1,23 +1,24 @@
 package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.client.CoordinatorClient;
-import io.slotkeeper.cli.client.FollowedSlots;
-import io.slotkeeper.cli.client.Health;
-import io.slotkeeper.cli.client.ProblemException;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.testkit.HashTags;
-import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.admin.Health;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
+import io.slotkeeper.cli.redis.NodeAddress;
+import io.slotkeeper.cli.redis.RedisCallException;
+import io.slotkeeper.cli.redis.RedisSession;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.local.HashTags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * What is done to the two shards of a rehearsal. It shares the machine with a build or an installation, so leaders change, agents are late and
@@ -84,8 +85,10 @@ final class ClusterRehearsal {
 
     private void crash(int shard) {
         JsonNode primary = shard(shard).path("primary");
-        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
-            ProcessHandle.of(Long.parseLong(probe.info("process_id"))).ifPresent(ProcessHandle::destroyForcibly);
+        try (RedisSession redis = new RedisSession(RedisAccess.none(), PATIENCE)) {
+            String info = redis.call(NodeAddress.of(primary), "INFO", "server");
+            ProcessHandle.of(Long.parseLong(info.replaceFirst("(?s).*\\bprocess_id:([0-9]+).*", "$1")))
+                    .ifPresent(ProcessHandle::destroyForcibly);
         }
         await("The primary was not replaced", () -> isReplaced(shard, primary));
     }
@@ -118,7 +121,7 @@ final class ClusterRehearsal {
                 if (done.getAsBoolean()) {
                     return;
                 }
-            } catch (ProblemException | JedisException e) {
+            } catch (ProblemException | RedisCallException e) {
                 refusal = ": " + e.getMessage();
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -126,16 +129,12 @@ final class ClusterRehearsal {
         throw new CommandFailure(ExitCode.FAILED, otherwise + " within " + PATIENCE.toSeconds() + " s" + refusal);
     }
 
-    private static HostAndPort addressOf(JsonNode node) {
-        return new HostAndPort(node.path("host").asText(), node.path("port").asInt());
-    }
-
     private static void writeKeys(JsonNode primary) {
-        try (RedisProbe probe = new RedisProbe(addressOf(primary))) {
+        try (RedisSession redis = new RedisSession(RedisAccess.none(), PATIENCE)) {
             for (int slot = 0; slot < MOVED_SLOTS; slot++) {
                 String tag = "{" + HashTags.forSlot(slot) + "}";
-                probe.command("SET", "text:" + tag, "1", "EX", "1000");
-                probe.command("HSET", "hash:" + tag, "field", "1");
+                redis.call(NodeAddress.of(primary), "SET", "text:" + tag, "1", "EX", "1000");
+                redis.call(NodeAddress.of(primary), "HSET", "hash:" + tag, "field", "1");
             }
         }
     }

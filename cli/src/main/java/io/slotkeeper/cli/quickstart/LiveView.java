@@ -1,14 +1,14 @@
 package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.command.HistoryView;
 import io.slotkeeper.cli.command.NodesView;
 import io.slotkeeper.cli.command.StatusView;
-import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.process.StopSignal;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.StopSignal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.output.Style;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import java.io.IOException;
 import java.net.InetAddress;

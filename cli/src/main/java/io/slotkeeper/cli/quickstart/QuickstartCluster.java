@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.quickstart;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.Authority;
-import io.slotkeeper.cli.client.CoordinatorClient;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.JoinSettings;
@@ -17,7 +17,7 @@ import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.local.RedisBinary;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class QuickstartCluster implements AutoCloseable {
      * Starts everything and waits until it is writable.
      *
      * @return the version of the slot map then
-     * @throws io.slotkeeper.cli.CommandFailure if something is in the way; close afterwards
+     * @throws io.slotkeeper.commandline.CommandFailure if something is in the way; close afterwards
      */
     long start() {
         prepare();
@@ -86,10 +86,11 @@ public final class QuickstartCluster implements AutoCloseable {
         startAgents();
         awaitNodes();
         awaitParts();
-        long version =
-                new Readiness(client(), new WriteProbe(settings.redis().password()), narrator).await(nodesStartedNanos);
-        directory.markFormed();
-        return version;
+        try (WriteProbe probe = new WriteProbe(settings.redis().password())) {
+            long version = new Readiness(client(), probe, narrator).await(nodesStartedNanos);
+            directory.markFormed();
+            return version;
+        }
     }
 
     /** Tells of nodes that have ended, now and not with the next look. Only after the start; from any thread. */

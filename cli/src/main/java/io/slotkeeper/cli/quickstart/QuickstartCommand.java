@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.cli.config.DurationConverter;
 import io.slotkeeper.cli.config.PortConverter;
-import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.RedisAccess;
-import io.slotkeeper.cli.process.StopSignal;
 import io.slotkeeper.cli.server.WriteSafetyOption;
+import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.commandline.StopSignal;
+import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import java.nio.file.Path;
 import java.time.Duration;

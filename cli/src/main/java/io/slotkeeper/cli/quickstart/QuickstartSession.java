@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
-import io.slotkeeper.cli.output.Style;
-import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.StopSignal;
-import io.slotkeeper.testkit.RedisProcessException;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.StopSignal;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.local.RedisProcessException;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

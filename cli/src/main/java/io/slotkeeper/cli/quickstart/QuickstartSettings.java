@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.options.WriteSafety;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.testkit.RedisBinary;
-import io.slotkeeper.testkit.RedisProcessException;
-import io.slotkeeper.testkit.RedisServer;
-import io.slotkeeper.testkit.RedisServerOptions;
+import io.slotkeeper.local.LocalServer;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisProcessException;
+import io.slotkeeper.local.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +25,8 @@ final class RedisNodes implements AutoCloseable {
     /** To hear of an end at once would take the processor from the failover that follows it. */
     private static final long LOOK_MILLIS = 200;
 
-    private final List<RedisServer> servers = new ArrayList<>();
-    private final Set<RedisServer> running = ConcurrentHashMap.newKeySet();
+    private final List<LocalServer> servers = new ArrayList<>();
+    private final Set<LocalServer> running = ConcurrentHashMap.newKeySet();
     private final Duration restartDelay;
     private final ScheduledExecutorService scheduler;
     private final Consumer<String> news;
@@ -51,7 +51,7 @@ final class RedisNodes implements AutoCloseable {
             RedisServerOptions options = RedisServerOptions.in(directory.node(member.port()), member.port())
                     .withBootGuard(true)
                     .withPersistence(!directory.isTemporary());
-            servers.add(new RedisServer(
+            servers.add(new LocalServer(
                     binary,
                     settings.redis().password().map(options::withPassword).orElse(options)));
         }
@@ -78,7 +78,7 @@ final class RedisNodes implements AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        servers.parallelStream().forEach(RedisServer::stop);
+        servers.parallelStream().forEach(LocalServer::stop);
     }
 
     /** A scheduler repeats nothing that has failed once, and says nothing of it. */
@@ -94,7 +94,7 @@ final class RedisNodes implements AutoCloseable {
 
     /** Tells of those that have ended since the last look, and plans their restart. */
     synchronized void noticeEnds() {
-        for (RedisServer server : servers) {
+        for (LocalServer server : servers) {
             if (!stopping && !server.isAlive() && running.remove(server)) {
                 news.accept("redis-server " + server.port() + " (pid " + server.pid() + ") "
                         + ended(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
@@ -103,17 +103,17 @@ final class RedisNodes implements AutoCloseable {
         }
     }
 
-    private void run(RedisServer server) {
+    private void run(LocalServer server) {
         running.add(server.start());
     }
 
-    private void schedule(RedisServer server) {
+    private void schedule(LocalServer server) {
         // restart() handles its own failures.
         ScheduledFuture<?> unused =
                 scheduler.schedule(() -> restart(server), restartDelay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void restart(RedisServer server) {
+    private void restart(LocalServer server) {
         if (stopping) {
             return;
         }

@@ -1,15 +1,15 @@
 package io.slotkeeper.cli.quickstart;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.ServerClassPath;
-import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.options.WriteSafety;
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.RedisProcessException;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisProcessException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,20 +1,24 @@
 package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.testkit.HashTags;
-import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.redis.NodeAddress;
+import io.slotkeeper.cli.redis.RedisCallException;
+import io.slotkeeper.cli.redis.RedisSession;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.local.HashTags;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Writes a key to every shard and removes it: the cluster is writable when its clients can write, not when it says so. */
-final class WriteProbe {
-    private final Optional<String> password;
+final class WriteProbe implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final RedisSession redis;
 
     WriteProbe(Optional<String> password) {
-        this.password = password;
+        this.redis = new RedisSession(new RedisAccess(Optional.empty(), password, Optional.empty()), TIMEOUT);
     }
 
     /** Has the keys for all slots found now: it takes some tens of milliseconds, which are free while the nodes take no write. */
@@ -42,15 +46,19 @@ final class WriteProbe {
     private Optional<String> write(JsonNode shard) {
         JsonNode primary = shard.path("primary");
         String key = keyIn(shard.path("slots").path(0).path(0).asInt());
-        HostAndPort address = new HostAndPort(
-                primary.path("host").asText(), primary.path("port").asInt());
-        try (RedisProbe probe = new RedisProbe(address, password)) {
+        NodeAddress address = NodeAddress.of(primary);
+        try {
             // Expires by itself, in case the removal does not arrive.
-            probe.command("SET", key, "1", "EX", "10");
-            probe.command("DEL", key);
+            redis.call(address, "SET", key, "1", "EX", "10");
+            redis.call(address, "DEL", key);
             return Optional.empty();
-        } catch (JedisException e) {
+        } catch (RedisCallException e) {
             return Optional.of(shard.path("id").asText() + " refuses writes: " + e.getMessage());
         }
+    }
+
+    @Override
+    public void close() {
+        redis.close();
     }
 }

@@ -2,12 +2,12 @@ package io.slotkeeper.cli.server;
 
 import io.slotkeeper.cli.command.RedisLoginOptions;
 import io.slotkeeper.cli.command.RedisTlsOptions;
-import io.slotkeeper.cli.config.DurationConverter;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.Starting;
 import io.slotkeeper.cli.process.ZoneFile;
+import io.slotkeeper.commandline.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.AccessTokens;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.process.PemFiles;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

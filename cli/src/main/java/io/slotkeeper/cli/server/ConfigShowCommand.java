@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.command.OutputOptions;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Json;
 import io.slotkeeper.cli.output.Table;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.commandline.Terminal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

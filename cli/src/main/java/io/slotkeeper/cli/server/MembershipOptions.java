@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.ClusterFiles;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.JoinSettings;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.cli.config.DurationConverter;
+import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.core.options.MigrationOptions;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;

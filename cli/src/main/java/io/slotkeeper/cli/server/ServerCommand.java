@@ -1,14 +1,14 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.command.StandardOptions;
-import io.slotkeeper.cli.output.Terminal;
 import io.slotkeeper.cli.process.Parts;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningPart;
 import io.slotkeeper.cli.process.Starting;
-import io.slotkeeper.cli.process.StopSignal;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.StopSignal;
+import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

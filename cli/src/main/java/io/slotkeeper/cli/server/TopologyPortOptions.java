@@ -2,10 +2,10 @@ package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.AccessPasswords;
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.ExitCode;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.PemFiles;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.slotkeeper.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.CommandRun;
-import io.slotkeeper.cli.output.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.slotkeeper.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.output.Json;
-import io.slotkeeper.cli.output.Terminal;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.Terminal;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;

@@ -2,16 +2,15 @@ package io.slotkeeper.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.testkit.Ack;
+import io.slotkeeper.cli.redis.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.HostAndPort;
 
 class AcceptedWritesTest {
-    private static final HostAndPort OLD = new HostAndPort("127.0.0.1", 1);
-    private static final HostAndPort NEW = new HostAndPort("127.0.0.1", 2);
+    private static final NodeAddress OLD = new NodeAddress("127.0.0.1", 1);
+    private static final NodeAddress NEW = new NodeAddress("127.0.0.1", 2);
 
     @Test
     void timeCountsFromTheLastWriteOfTheOldPrimary() {
@@ -55,7 +54,7 @@ class AcceptedWritesTest {
                 2000);
     }
 
-    private static Ack ack(HostAndPort node, long acked) {
-        return new Ack("", 0, acked, 7, node, new Ack.Times(acked - 2, acked - 1, acked));
+    private static Ack ack(NodeAddress node, long acked) {
+        return new Ack("key", "value", 7, node, acked - 1, acked);
     }
 }

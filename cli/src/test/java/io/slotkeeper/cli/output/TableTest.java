@@ -5,6 +5,7 @@ import static io.slotkeeper.proptest.Generators.strings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.slotkeeper.commandline.Style;
 import io.slotkeeper.proptest.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;

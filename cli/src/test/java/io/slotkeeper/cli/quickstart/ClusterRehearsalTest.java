@@ -2,7 +2,7 @@ package io.slotkeeper.cli.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.cli.client.CoordinatorClient;
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.command.FakeCoordinator;
 import io.slotkeeper.cli.command.FakeCoordinator.Answer;
 import java.io.IOException;

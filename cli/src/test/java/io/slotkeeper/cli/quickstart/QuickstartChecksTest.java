@@ -3,11 +3,11 @@ package io.slotkeeper.cli.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.cli.CommandFailure;
-import io.slotkeeper.cli.process.RedisAccess;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.options.WriteSafety;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

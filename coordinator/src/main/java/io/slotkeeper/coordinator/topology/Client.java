@@ -1,10 +1,10 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.core.resp.Reply;
-import io.slotkeeper.core.resp.ReplyEncoder;
-import io.slotkeeper.core.topology.ClusterPicture;
-import io.slotkeeper.core.topology.Conversation;
-import io.slotkeeper.core.topology.SentinelEvents;
+import io.slotkeeper.coordinator.topology.emulation.ClusterPicture;
+import io.slotkeeper.coordinator.topology.emulation.Conversation;
+import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
+import io.slotkeeper.resp.Reply;
+import io.slotkeeper.resp.ReplyEncoder;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.core.resp.CommandScanner;
+import io.slotkeeper.resp.CommandScanner;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.core.topology.Conversation;
+import io.slotkeeper.coordinator.topology.emulation.Conversation;
 import io.vertx.core.net.SocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.slotkeeper.coordinator.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.JavaCommand;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.JavaCommand;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,12 +2,12 @@ package io.slotkeeper.coordinator.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.topology.CommandTable;
-import io.slotkeeper.testkit.FreePorts;
-import io.slotkeeper.testkit.RedisBinary;
+import io.slotkeeper.coordinator.topology.emulation.CommandTable;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
-import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.record.OutsideAddressChanged;
-import io.slotkeeper.testkit.FreePorts;
+import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.slotkeeper.k8s.cli;
 
-import io.slotkeeper.cli.SubcommandProvider;
+import io.slotkeeper.commandline.SubcommandProvider;
 import java.util.List;
 
 /** Adds {@code operator} and {@code leave} to the command line. */

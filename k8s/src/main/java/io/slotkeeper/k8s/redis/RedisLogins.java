@@ -1,9 +1,9 @@
 package io.slotkeeper.k8s.redis;
 
-import io.slotkeeper.core.resp.Answer;
-import io.slotkeeper.core.resp.RespReader;
-import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.k8s.render.Ports;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespReader;
+import io.slotkeeper.resp.RespWriter;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

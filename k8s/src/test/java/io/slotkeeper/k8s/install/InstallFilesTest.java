@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds the checked-in manifests and chart against the code. Writes them with {@code -Dslotkeeper.docs.write=true}. */
 class InstallFilesTest {
-    private static final Path ROOT = Path.of("../deploy/kubernetes");
+    private static final Path ROOT = Path.of("deploy");
     private static final CustomResources API = new CustomResources();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Pattern PLACE = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");

@@ -19,9 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The files of {@code deploy/monitoring}. Those that follow from another one are written with {@code -Dslotkeeper.docs.write=true}. */
+/** The files of {@code dist/monitoring}. Those that follow from another one are written with {@code -Dslotkeeper.docs.write=true}. */
 class MonitoringFilesTest {
-    private static final Path ROOT = Path.of("../deploy/monitoring");
+    private static final Path ROOT = Path.of("../dist/monitoring");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Pattern METRIC = Pattern.compile("slotkeeper_[a-z_]+");

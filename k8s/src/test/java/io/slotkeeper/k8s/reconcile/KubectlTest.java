@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a user sees who works with kubectl, the real one, beside the operator. */
 class KubectlTest extends LooksAtACluster {
-    private static final Path SAMPLE = Path.of("../deploy/kubernetes/samples/minimal.yaml");
+    private static final Path SAMPLE = Path.of("deploy/samples/minimal.yaml");
 
     @TempDir
     Path home;

@@ -1,0 +1,156 @@
+package io.slotkeeper.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.local.FreePorts;
+import io.vertx.core.http.ServerWebSocket;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SlotMapSubscriptionTest {
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    @Test
+    void knowsWhoServesAKeyAndFollowsChanges() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            assertThat(slots.primaryOf("k")).isEmpty();
+            assertThat(slots.replicasOf("k")).isEmpty();
+            List<Long> heard = new CopyOnWriteArrayList<>();
+            slots.addListener(map -> {
+                throw new IllegalStateException("a listener that fails harms nobody else");
+            });
+            slots.addListener(map -> heard.add(map.version()));
+
+            ServerWebSocket socket = server.next();
+            socket.writeTextMessage(Frames.snapshot("a", 1));
+            SlotMap first = slots.awaitMap(SOON);
+            assertThat(slots.primaryOf("k")).map(Node::address).contains("127.0.0.1:7000");
+            assertThat(slots.replicasOf("k")).extracting(Node::port).containsExactly(7001);
+
+            CompletableFuture<SlotMap> next = slots.after(first);
+            assertThat(next).isNotDone();
+            socket.writeTextMessage(Frames.change("a", 2, 7001, 7000));
+            SlotMap second = next.get(SOON.toSeconds(), TimeUnit.SECONDS);
+            assertThat(second.shardOf("k").flatMap(Shard::primary))
+                    .map(Node::port)
+                    .contains(7001);
+            assertThat(slots.after(first)).isCompletedWithValue(second);
+            assertThat(heard).startsWith(1L);
+        }
+    }
+
+    /** Adapters wait anew after every refusal, and the next map may be months away. */
+    @Test
+    void forgetsWhoWaitsNoMore() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            WeakReference<CompletableFuture<SlotMap>> waiting = new WeakReference<>(
+                    slots.after(slots.map()).completeOnTimeout(slots.map(), 1, TimeUnit.MILLISECONDS));
+
+            long deadline = System.nanoTime() + SOON.toNanos();
+            while (!waiting.refersTo(null) && System.nanoTime() - deadline < 0) {
+                System.gc();
+            }
+
+            assertThat(waiting.refersTo(null)).isTrue();
+        }
+    }
+
+    /** More fields and other kinds of frames are passed over; what it cannot read costs the connection, not the map. */
+    @Test
+    void keepsTheLastMapWhenTheCoordinatorSpeaksAnotherVersion() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            ServerWebSocket socket = server.next();
+            socket.writeTextMessage(Frames.snapshot("a", 1));
+            SlotMap first = slots.awaitMap(SOON);
+            assertThat(first.version()).isEqualTo(1);
+            server.serving(Frames.snapshot("a", 2));
+            socket.writeTextMessage("{\"type\":\"change\",\"version\":{\"major\":2}}");
+            server.next().writeTextMessage(Frames.change("a", 2, 7001, 7000));
+            assertThat(slots.after(first)
+                            .get(SOON.toSeconds(), TimeUnit.SECONDS)
+                            .version())
+                    .isEqualTo(2);
+            assertThat(slots.primaryOf("k")).map(Node::port).contains(7001);
+        }
+    }
+
+    /** An application knows nodes of its cluster; a coordinator that was named by mistake must not lead it to another. */
+    @Test
+    void dropsTheMapOfAnotherClusterThanIsMeant() throws Exception {
+        try (StreamServer stranger = new StreamServer().serving(Frames.snapshot("b", 9));
+                StreamServer own = new StreamServer().serving(Frames.snapshot("a", 3));
+                SlotMapSubscription slots =
+                        SlotMapSubscription.to(Coordinators.at(stranger.address(), own.address()))) {
+            stranger.next().writeTextMessage(Frames.snapshot("b", 9));
+            SlotMap strange = slots.awaitMap(SOON);
+            assertThat(strange.version()).isEqualTo(9);
+            slots.expect(List.of("a7000"));
+            assertThat(slots.live()).isFalse();
+            assertThat(slots.primaryOf("k")).isEmpty();
+            own.next().writeTextMessage(Frames.snapshot("a", 3));
+            assertThat(slots.awaitMap(SOON).version()).isEqualTo(3);
+            slots.expect(List.of("a7001"));
+            assertThat(slots.live()).isTrue();
+        }
+    }
+
+    /** A coordinator that has not formed or observed a cluster yet knows less than the nodes. */
+    @Test
+    void anEmptyMapIsNotLive() throws Exception {
+        try (StreamServer server = new StreamServer();
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            CompletableFuture<Boolean> live = new CompletableFuture<>();
+            slots.addListener(map -> live.complete(slots.live()));
+
+            server.next().writeTextMessage("{\"type\":\"snapshot\",\"version\":0,\"shards\":[]}");
+
+            assertThat(live).succeedsWithin(SOON).isEqualTo(false);
+        }
+    }
+
+    @Test
+    void aClosedSubscriptionIsNotLive() throws Exception {
+        try (StreamServer server = new StreamServer()) {
+            SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()));
+            try (slots) {
+                server.next().writeTextMessage(Frames.snapshot("a", 5));
+                slots.awaitMap(SOON);
+                assertThat(slots.live()).isTrue();
+            }
+
+            assertThat(slots.live()).isFalse();
+            assertThat(slots.map().version()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void worksOnWithoutAnyCoordinator() throws Exception {
+        int port = FreePorts.reserve();
+        try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + port))) {
+            assertThat(slots.awaitMap(Duration.ofMillis(300)).version()).isZero();
+            assertThat(slots.map().shards()).isEmpty();
+            slots.doubt();
+        } finally {
+            FreePorts.release(port);
+        }
+    }
+
+    @Test
+    void keepsTheLastMapWhenTheCoordinatorsHaveGone() throws Exception {
+        StreamServer server = new StreamServer();
+        try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
+            server.next().writeTextMessage(Frames.snapshot("a", 5));
+            assertThat(slots.awaitMap(SOON).version()).isEqualTo(5);
+            server.close();
+            assertThat(slots.primaryOf("k")).isPresent();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import io.slotkeeper.resp.Reply;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The commands of Redis, and where their keys stand. Immutable. */
+public final class CommandTable {
+    private static final int FIELDS = 6;
+
+    private final Map<String, Command> commands;
+
+    /**
+     * One command.
+     *
+     * @param name in lower case
+     * @param arity number of words, the name included; negative: at least so many
+     * @param flags as Redis names them
+     * @param first place of the first key, 0 when it has none or {@code movable} says where
+     * @param last place of the last one; negative: counted from the end
+     * @param step from one key to the next
+     * @param movable empty, {@code count:N} or {@code after:WORD}
+     */
+    record Command(String name, int arity, List<String> flags, int first, int last, int step, String movable) {
+        Reply describe() {
+            return Reply.items(
+                    Reply.text(name),
+                    Reply.number(arity),
+                    new Reply.Items(flags.stream().<Reply>map(Reply.Status::new).toList()),
+                    Reply.number(first),
+                    Reply.number(last),
+                    Reply.number(step));
+        }
+    }
+
+    private CommandTable(Map<String, Command> commands) {
+        this.commands = Collections.unmodifiableMap(commands);
+    }
+
+    /**
+     * Reads a table: a command in each line, with blanks between its fields; lines that begin with {@code #} are passed over.
+     *
+     * @throws IllegalArgumentException if a line is no command
+     */
+    public static CommandTable parse(String text) {
+        Map<String, Command> commands = new TreeMap<>();
+        text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(line -> {
+            Command command = command(line.split(" ", -1));
+            commands.put(command.name(), command);
+        });
+        return new CommandTable(commands);
+    }
+
+    private static Command command(String[] fields) {
+        if (fields.length < FIELDS) {
+            throw new IllegalArgumentException("'" + String.join(" ", fields) + "' describes no command");
+        }
+        return new Command(
+                fields[0],
+                Integer.parseInt(fields[1]),
+                fields[2].equals("-") ? List.of() : List.of(fields[2].split(",", -1)),
+                Integer.parseInt(fields[3]),
+                Integer.parseInt(fields[4]),
+                Integer.parseInt(fields[5]),
+                fields.length > FIELDS ? fields[FIELDS] : "");
+    }
+
+    Collection<Command> all() {
+        return commands.values();
+    }
+
+    Optional<Command> named(String name) {
+        return Optional.ofNullable(commands.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /**
+     * The keys of a command, as far as its words tell. A command that is not in the table is one of a module or of a later Redis:
+     * those have their key in front.
+     */
+    public List<String> keysOf(List<String> words) {
+        Optional<Command> known = named(words.get(0));
+        if (known.isEmpty()) {
+            return words.subList(Math.min(1, words.size()), Math.min(2, words.size()));
+        }
+        Command command = known.get();
+        if (command.movable().startsWith("count:")) {
+            return counted(words, Integer.parseInt(command.movable().substring("count:".length())));
+        }
+        if (command.movable().startsWith("after:")) {
+            return following(words, command.movable().substring("after:".length()));
+        }
+        return command.first() == 0 ? List.of() : ranged(words, command);
+    }
+
+    private static List<String> ranged(List<String> words, Command command) {
+        int last = command.last() < 0 ? words.size() + command.last() : Math.min(command.last(), words.size() - 1);
+        List<String> keys = new ArrayList<>();
+        for (int i = command.first(); i <= last; i += command.step()) {
+            keys.add(words.get(i));
+        }
+        return keys;
+    }
+
+    private static List<String> counted(List<String> words, int place) {
+        if (place >= words.size() || !words.get(place).matches("\\d{1,6}")) {
+            return List.of();
+        }
+        int first = place + 1;
+        return words.subList(first, Math.min(words.size(), first + Integer.parseInt(words.get(place))));
+    }
+
+    private static List<String> following(List<String> words, String marker) {
+        for (int i = 1; i < words.size(); i++) {
+            if (words.get(i).equalsIgnoreCase(marker)) {
+                return words.subList(i + 1, i + 1 + (words.size() - i - 1) / 2);
+            }
+        }
+        return List.of();
+    }
+}

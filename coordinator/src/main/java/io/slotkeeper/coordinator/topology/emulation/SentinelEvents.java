@@ -1,0 +1,88 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a Sentinel would publish, from two pictures of the cluster.
+ *
+ * <pre>
+ * a shard's primary is at another address     +switch-master   s1 127.0.0.1 7000 127.0.0.1 7001
+ * a replica is new, or at another address     +slave           slave 127.0.0.1:7000 127.0.0.1 7000 @ s1 127.0.0.1 7001
+ * the process of a node is gone, or back      +sdown, -sdown   as above, or: master s1 127.0.0.1 7001
+ * a shard is new, or gone                     +monitor, -monitor
+ * </pre>
+ */
+public final class SentinelEvents {
+    private SentinelEvents() {}
+
+    /**
+     * One message.
+     *
+     * @param channel as {@code +switch-master}
+     * @param text what is published there
+     */
+    public record Published(String channel, String text) {}
+
+    /** In the order in which they are to be sent. */
+    public static List<Published> between(ClusterPicture before, ClusterPicture after) {
+        List<Published> events = new ArrayList<>();
+        for (Shard shard : after.map().shards()) {
+            Optional<Shard> known = before.map().shard(shard.id());
+            if (known.isEmpty()) {
+                events.add(new Published("+monitor", master(shard, after) + " quorum 1"));
+                continue;
+            }
+            Address old = before.addressOf(known.get().primary());
+            Address now = after.addressOf(shard.primary());
+            if (!old.equals(now)) {
+                events.add(new Published(
+                        "+switch-master", String.join(" ", shard.id(), old.host(), port(old), now.host(), port(now))));
+            }
+            Set<Address> addresses =
+                    known.get().replicas().stream().map(before::addressOf).collect(Collectors.toSet());
+            shard.replicas().stream()
+                    .filter(replica -> !addresses.contains(after.addressOf(replica)))
+                    .forEach(replica -> events.add(new Published("+slave", slave(replica, shard, after))));
+            shard.nodes()
+                    .filter(node -> before.isDown(node) != after.isDown(node))
+                    .forEach(node -> events.add(new Published(
+                            after.isDown(node) ? "+sdown" : "-sdown",
+                            node.equals(shard.primary()) ? master(shard, after) : slave(node, shard, after))));
+        }
+        before.map().shards().stream()
+                .filter(shard -> after.map().shard(shard.id()).isEmpty())
+                .forEach(shard -> events.add(new Published("-monitor", master(shard, before))));
+        return events;
+    }
+
+    private static String master(Shard shard, ClusterPicture picture) {
+        Address address = picture.addressOf(shard.primary());
+        return String.join(" ", "master", shard.id(), address.host(), port(address));
+    }
+
+    private static String slave(Node replica, Shard shard, ClusterPicture picture) {
+        Address address = picture.addressOf(replica);
+        Address primary = picture.addressOf(shard.primary());
+        return String.join(
+                " ",
+                "slave",
+                address.toString(),
+                address.host(),
+                port(address),
+                "@",
+                shard.id(),
+                primary.host(),
+                port(primary));
+    }
+
+    private static String port(Address address) {
+        return Integer.toString(address.port());
+    }
+}

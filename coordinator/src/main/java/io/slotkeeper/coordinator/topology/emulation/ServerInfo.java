@@ -1,0 +1,41 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** {@code INFO}: what clients look for in it before they trust a server. Stateless. */
+final class ServerInfo {
+    private static final Set<String> EVERYTHING = Set.of("all", "default", "everything");
+
+    private ServerInfo() {}
+
+    static String of(List<String> words, ClusterPicture picture) {
+        Set<String> wanted = words.stream()
+                .skip(1)
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        boolean all = wanted.isEmpty() || wanted.stream().anyMatch(EVERYTHING::contains);
+        return sections(picture).entrySet().stream()
+                .filter(section -> all || wanted.contains(section.getKey().toLowerCase(Locale.ROOT)))
+                .map(section -> "# " + section.getKey() + "\r\n" + section.getValue())
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    private static Map<String, String> sections(ClusterPicture picture) {
+        Map<String, String> sections = new TreeMap<>();
+        sections.put(
+                "Server",
+                ClusterAnswers.lines(
+                        "redis_version:" + picture.serverVersion(),
+                        "redis_mode:cluster",
+                        "tcp_port:" + picture.here().port()));
+        sections.put("Persistence", ClusterAnswers.lines("loading:0"));
+        sections.put("Replication", ClusterAnswers.lines("role:master", "connected_slaves:0", "master_repl_offset:0"));
+        sections.put("Cluster", ClusterAnswers.lines("cluster_enabled:1"));
+        return sections;
+    }
+}

@@ -1,0 +1,100 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import io.slotkeeper.resp.Reply;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What one client wants to be told of. For one thread. */
+final class Subscriptions {
+    /** More than a Sentinel has channels. */
+    private static final int MOST = 256;
+
+    private final Set<String> channels = new LinkedHashSet<>();
+    private final Map<String, Pattern> patterns = new LinkedHashMap<>();
+
+    boolean isEmpty() {
+        return channels.isEmpty() && patterns.isEmpty();
+    }
+
+    void clear() {
+        channels.clear();
+        patterns.clear();
+    }
+
+    /** The answers to a command that is about subscriptions; empty for any other. */
+    Optional<List<Reply>> take(String command, List<String> words) {
+        List<String> names = words.subList(1, words.size());
+        return switch (command) {
+            case "subscribe", "psubscribe" -> Optional.of(add(command, names));
+            case "unsubscribe" -> Optional.of(remove(command, names, channels));
+            case "punsubscribe" -> Optional.of(remove(command, names, patterns.keySet()));
+            default -> Optional.empty();
+        };
+    }
+
+    private List<Reply> add(String command, List<String> names) {
+        if (names.isEmpty()) {
+            return List.of(Reply.problem("ERR wrong number of arguments for '" + command + "' command"));
+        }
+        if (count() + names.size() > MOST) {
+            return List.of(Reply.problem("ERR more than " + MOST + " subscriptions: a coordinator has fewer channels"));
+        }
+        List<Reply> answers = new ArrayList<>();
+        for (String name : names) {
+            if (command.equals("subscribe")) {
+                channels.add(name);
+            } else {
+                patterns.put(name, Glob.compile(name));
+            }
+            answers.add(confirmed(command, Reply.text(name)));
+        }
+        return answers;
+    }
+
+    private List<Reply> remove(String command, List<String> names, Collection<String> from) {
+        List<String> gone = names.isEmpty() ? List.copyOf(from) : names;
+        if (gone.isEmpty()) {
+            return List.of(confirmed(command, Reply.NOTHING));
+        }
+        List<Reply> answers = new ArrayList<>();
+        for (String name : gone) {
+            from.remove(name);
+            answers.add(confirmed(command, Reply.text(name)));
+        }
+        return answers;
+    }
+
+    private Reply confirmed(String command, Reply name) {
+        return new Reply.Event(List.of(Reply.text(command), name, Reply.number(count())));
+    }
+
+    private int count() {
+        return channels.size() + patterns.size();
+    }
+
+    /** Once for the channel and once for each pattern that matches, as Redis does. */
+    List<Reply> told(SentinelEvents.Published event) {
+        List<Reply> messages = new ArrayList<>();
+        if (channels.contains(event.channel())) {
+            messages.add(new Reply.Event(
+                    List.of(Reply.text("message"), Reply.text(event.channel()), Reply.text(event.text()))));
+        }
+        patterns.forEach((name, pattern) -> {
+            if (pattern.matcher(event.channel()).matches()) {
+                messages.add(new Reply.Event(List.of(
+                        Reply.text("pmessage"),
+                        Reply.text(name),
+                        Reply.text(event.channel()),
+                        Reply.text(event.text()))));
+            }
+        });
+        return messages;
+    }
+}

@@ -1,0 +1,41 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMap;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Pictures for tests. Unless said otherwise: shard s1 with nodes 1, 2 and 3, and s2 with 4 and 5; node 3 is down. */
+final class Clusters {
+    static final Address HERE = new Address("10.0.1.1", 26379);
+
+    private Clusters() {}
+
+    static Shard s1() {
+        return Samples.s1();
+    }
+
+    static Shard s2() {
+        return Samples.s2();
+    }
+
+    static ClusterPicture usual() {
+        return of(List.of(s1(), s2()), 3);
+    }
+
+    static ClusterPicture of(List<Shard> shards, Integer... down) {
+        Set<NodeId> gone = Arrays.stream(down).map(Samples::id).collect(Collectors.toSet());
+        return new ClusterPicture(
+                SlotMap.of(7, shards, List.of()),
+                gone,
+                "7.0.15",
+                HERE,
+                List.of(new Address("10.0.1.2", 26379)),
+                false,
+                false);
+    }
+}

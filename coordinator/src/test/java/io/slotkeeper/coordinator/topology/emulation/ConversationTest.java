@@ -1,0 +1,240 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.resp.Reply;
+import io.slotkeeper.resp.ReplyEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Answers stand here as the Redis protocol has them, version 2, with {@code |} for each line break. */
+class ConversationTest {
+    private static final CommandTable COMMANDS = CommandTable.parse("""
+            # a few
+            get 2 readonly,fast 1 1 1
+            mset -3 write,denyoom 1 -1 2
+            bitop -4 write,denyoom 2 -1 1
+            eval -3 noscript,movablekeys 0 0 0 count:2
+            xread -4 readonly,movablekeys 0 0 0 after:streams
+            flushall -1 write 0 0 0
+            """);
+
+    private static final String ID1 = Samples.id(1).hex();
+
+    private Conversation conversation = new Conversation(9, COMMANDS, door(Optional.empty()));
+    private ClusterPicture picture = Clusters.usual();
+
+    private static Conversation.Doorkeeper door(Optional<String> password) {
+        return new Conversation.Doorkeeper() {
+            @Override
+            public boolean asks() {
+                return password.isPresent();
+            }
+
+            @Override
+            public boolean admits(String shown) {
+                return password.filter(shown::equals).isPresent();
+            }
+        };
+    }
+
+    private String ask(String words) {
+        return lines(conversation.answer(Arrays.asList(words.split(" ", -1)), picture));
+    }
+
+    private String lines(List<Reply> replies) {
+        return replies.stream()
+                .map(reply -> ReplyEncoder.encode(reply, conversation.protocol()))
+                .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replace("\r\n", "|"))
+                .collect(Collectors.joining());
+    }
+
+    // --- Keys ----------------------------------------------------------------------------------------------------
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                // foo is in slot 12182, bar in 5061: CRC16 by the Redis Cluster specification
+                "GET foo; -MOVED 12182 10.0.0.4:6379|",
+                "get {foo}x; -MOVED 12182 10.0.0.4:6379|",
+                "MSET bar 1 foo 2; -MOVED 5061 10.0.0.1:6379|",
+                "BITOP AND bar foo; -MOVED 5061 10.0.0.1:6379|",
+                "EVAL return 1 foo x; -MOVED 12182 10.0.0.4:6379|",
+                "XREAD COUNT 1 STREAMS foo bar 0 0; -MOVED 12182 10.0.0.4:6379|",
+                "JSON.SET foo . 1; -MOVED 12182 10.0.0.4:6379|",
+                "CLUSTER KEYSLOT foo; :12182|",
+                "COMMAND GETKEYS XREAD STREAMS foo bar 0 0; *2|$3|foo|$3|bar|",
+                "SELECT 0; +OK|",
+                "READONLY; +OK|",
+                "PING; +PONG|",
+                "PING hey; $3|hey|",
+                "ECHO hey; $3|hey|",
+                "COMMAND COUNT; :6|",
+                "COMMAND INFO get none; *2|*6|$3|get|:2|*2|+readonly|+fast|:1|:1|:1|$-1|",
+                "CLIENT ID; :9|",
+                "CLIENT TRACKING ON OPTIN; +OK|",
+                "CLIENT TRACKING off; +OK|",
+                "CLIENT TRACKING maybe; -ERR syntax error|",
+                "CLIENT CACHING YES; +OK|",
+                "CLIENT NO-EVICT ON; +OK|",
+                "CLIENT NO-TOUCH ON; +OK|",
+                "CLIENT CAPA redirect; +OK|",
+                "CLIENT GETNAME; $-1|",
+                "CLIENT SETNAME me; +OK|",
+                "CLIENT SETINFO LIB-NAME x; +OK|",
+                "CONFIG GET save; *0|"
+            })
+    void answers(String command, String answer) {
+        assertThat(ask(command)).isEqualTo(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EVAL x 0",
+        "FLUSHALL",
+        "CONFIG SET save x",
+        "PUBLISH",
+        "SELECT 1",
+        "CLUSTER FAILOVER",
+        "SENTINEL RESET x"
+    })
+    void refusesWhatAMapCannotAnswer(String command) {
+        assertThat(ask(command)).startsWith("-ERR ").endsWith("|");
+    }
+
+    @Test
+    void whileNoShardHasTheSlotTheClusterIsDown() {
+        picture = Clusters.of(List.of(Clusters.s1()));
+        assertThat(ask("GET foo")).isEqualTo("-CLUSTERDOWN Hash slot not served|");
+        assertThat(ask("CLUSTER INFO")).contains("|cluster_state:fail|cluster_slots_assigned:8192|");
+    }
+
+    // --- Redis Cluster -------------------------------------------------------------------------------------------
+
+    @Test
+    void tellsOfSlotsAndLeavesOutReplicasThatAreDown() {
+        assertThat(ask("CLUSTER SLOTS"))
+                .startsWith("*2|*4|:0|:8191|*4|$8|10.0.0.1|:6379|$40|" + ID1 + "|*0|*4|$8|10.0.0.2|")
+                .doesNotContain("10.0.0.3")
+                .contains("*4|:8192|:16383|*4|$8|10.0.0.4|");
+    }
+
+    @Test
+    void tellsOfNodesAsOneOfThem() {
+        assertThat(ask("CLUSTER NODES").replace("\n", "|"))
+                .contains(ID1 + " 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-8191|")
+                .contains(Samples.id(2) + " 10.0.0.2:6379@16379 slave " + ID1 + " 0 0 1 connected|")
+                .contains(Samples.id(3) + " 10.0.0.3:6379@16379 slave,fail " + ID1 + " 0 0 1 disconnected|");
+        assertThat(ask("CLUSTER MYID")).isEqualTo("$40|" + ID1 + "|");
+        assertThat(ask("CLUSTER INFO")).contains("cluster_state:ok|").contains("cluster_known_nodes:5|");
+        assertThat(ask("CLUSTER REPLICAS " + ID1)).startsWith("*2|").contains("10.0.0.2:6379");
+    }
+
+    /** Clients take whoever they asked for a node, and send commands there: it must be one that lives. */
+    @Test
+    void speaksForAPrimaryThatLives() {
+        picture = Clusters.of(List.of(Clusters.s1(), Clusters.s2()), 1);
+        assertThat(ask("CLUSTER NODES")).contains("10.0.0.4:6379@16379 myself,master");
+    }
+
+    @Test
+    void aClusterThatIsYetToBeFormedHasNoSlots() {
+        picture = Clusters.of(List.of());
+        assertThat(ask("CLUSTER SLOTS")).isEqualTo("*0|");
+        assertThat(ask("CLUSTER NODES")).contains("10.0.1.1:26379@0 myself,master - 0 0 0 connected\n");
+    }
+
+    @Test
+    void tellsOfShardsInBothVersions() {
+        assertThat(ask("CLUSTER SHARDS"))
+                .startsWith("*2|*4|$5|slots|*2|:0|:8191|$5|nodes|*3|*14|$2|id|$40|" + ID1 + "|$4|port|:6379|");
+        assertThat(ask("HELLO 3")).startsWith("%7|$6|server|$5|redis|$7|version|$6|7.0.15|$5|proto|:3|");
+        assertThat(ask("CLUSTER SHARDS")).startsWith("*2|%2|$5|slots|").contains("|$6|health|$4|fail|");
+        assertThat(ask("CLIENT GETNAME")).isEqualTo("_|");
+    }
+
+    @Test
+    void aLostShardHasFailed() {
+        picture = Clusters.of(List.of(Clusters.s1().withState(ShardState.LOST), Clusters.s2()));
+        assertThat(ask("CLUSTER INFO")).contains("cluster_state:fail|").contains("cluster_slots_fail:8192|");
+        assertThat(ask("SENTINEL MASTER s1")).contains("master,s_down,o_down");
+    }
+
+    // --- Sentinel ------------------------------------------------------------------------------------------------
+
+    @Test
+    void eachShardIsAMasterOfSentinel() {
+        assertThat(ask("SENTINEL GET-MASTER-ADDR-BY-NAME s2")).isEqualTo("*2|$8|10.0.0.4|$4|6379|");
+        assertThat(ask("SENTINEL get-master-addr-by-name mymaster")).isEqualTo("$-1|");
+        assertThat(ask("SENTINEL MASTERS"))
+                .startsWith("*2|*")
+                .contains("|$4|name|$2|s1|")
+                .contains("|$4|name|$2|s2|");
+        assertThat(ask("SENTINEL SLAVES s1")).startsWith("*2|").contains("slave,s_down,disconnected");
+        assertThat(ask("SENTINEL SENTINELS s1")).startsWith("*1|").contains("10.0.1.2");
+        assertThat(ask("SENTINEL REPLICAS mymaster"))
+                .isEqualTo("-ERR No such master with that name: there is no shard 'mymaster'; shards are s1, s2|");
+    }
+
+    @Test
+    void tellsSubscribersWhatTheyAskedFor() {
+        SentinelEvents.Published event = new SentinelEvents.Published("+switch-master", "s1 a 1 b 2");
+        assertThat(ask("SUBSCRIBE +switch-master x"))
+                .isEqualTo("*3|$9|subscribe|$14|+switch-master|:1|*3|$9|subscribe|$1|x|:2|");
+        assertThat(lines(conversation.told(event))).isEqualTo("*3|$7|message|$14|+switch-master|$10|s1 a 1 b 2|");
+        assertThat(ask("PING")).isEqualTo("*2|$4|pong|$0||");
+        assertThat(ask("PSUBSCRIBE +sw*")).isEqualTo("*3|$10|psubscribe|$4|+sw*|:3|");
+        assertThat(conversation.told(event)).hasSize(2);
+        assertThat(conversation.told(new SentinelEvents.Published("+slave", "")))
+                .isEmpty();
+        assertThat(ask("UNSUBSCRIBE")).endsWith("|:1|");
+        assertThat(ask("PUNSUBSCRIBE +sw*")).endsWith("|:0|");
+        assertThat(conversation.isSubscribed()).isFalse();
+        assertThat(ask("UNSUBSCRIBE")).isEqualTo("*3|$11|unsubscribe|$-1|:0|");
+    }
+
+    @Test
+    void subscriptionsAreLimited() {
+        assertThat(ask("SUBSCRIBE" + " x".repeat(300))).startsWith("-ERR more than 256");
+    }
+
+    // --- Passwords -----------------------------------------------------------------------------------------------
+
+    @Test
+    void saysNothingWithoutThePassword() {
+        conversation = new Conversation(9, COMMANDS, door(Optional.of("secret")));
+        for (String command : List.of("PING", "CLUSTER SLOTS", "GET foo", "SUBSCRIBE x", "INFO", "HELLO 3")) {
+            assertThat(ask(command)).as(command).startsWith("-NOAUTH ");
+        }
+        assertThat(ask("AUTH wrong")).startsWith("-WRONGPASS ");
+        assertThat(ask("HELLO 3 AUTH default wrong")).startsWith("-WRONGPASS ");
+        assertThat(ask("PING")).startsWith("-NOAUTH ");
+        assertThat(ask("AUTH app secret")).isEqualTo("+OK|");
+        assertThat(ask("PING")).isEqualTo("+PONG|");
+        assertThat(ask("RESET")).isEqualTo("+RESET|");
+        assertThat(ask("PING")).startsWith("-NOAUTH ");
+        assertThat(ask("HELLO 2 AUTH default secret SETNAME me")).startsWith("*14|");
+        assertThat(ask("CLIENT GETNAME")).isEqualTo("$2|me|");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HELLO 4,-NOPROTO", "HELLO x,-NOPROTO", "HELLO 3 AUTH x,-ERR", "HELLO 3 WHAT,-ERR", "AUTH,-ERR"})
+    void refusesAStrangeGreeting(String greeting, String code) {
+        assertThat(ask(greeting)).startsWith(code);
+        assertThat(conversation.protocol()).isEqualTo(2);
+    }
+
+    @Test
+    void quits() {
+        assertThat(ask("QUIT")).isEqualTo("+OK|");
+        assertThat(conversation.isEnded()).isTrue();
+    }
+}

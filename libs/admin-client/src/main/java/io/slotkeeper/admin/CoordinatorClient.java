@@ -1,0 +1,215 @@
+package io.slotkeeper.admin;
+
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+
+/**
+ * Asks the coordinators over REST, one after the other until one answers. Reads are tried at every one. A change is
+ * tried at the next one only when the last certainly did not get it; otherwise the outcome is unknown, and the user
+ * must look before repeating. Methods block; thread-safe.
+ */
+public final class CoordinatorClient {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final int UNAVAILABLE = 503;
+    private static final String AUTHORIZATION = "Authorization";
+
+    private final List<URI> coordinators;
+    private final ClientAccess access;
+    private final HttpClient http;
+
+    /** Coordinators whose last request failed. They are tried last, because a vanished host costs a whole timeout each time. */
+    private final Set<URI> unreachable;
+
+    /** For these base addresses, in the order in which they are tried; at least one. */
+    public CoordinatorClient(List<URI> coordinators) {
+        this(coordinators, ClientAccess.NONE);
+    }
+
+    /** The same, for coordinators that want a token or speak TLS. */
+    public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
+        this(coordinators, access, connections(coordinators, access), ConcurrentHashMap.newKeySet());
+    }
+
+    private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http, Set<URI> unreachable) {
+        this.coordinators = List.copyOf(coordinators);
+        this.access = access;
+        this.http = http;
+        this.unreachable = unreachable;
+    }
+
+    private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
+        HttpClient.Builder http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+        trust(coordinators, access).ifPresent(http::sslContext);
+        return http.build();
+    }
+
+    private static Optional<SSLContext> trust(List<URI> coordinators, ClientAccess access) {
+        boolean plain = coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()));
+        return plain ? Optional.of(new NoTls()) : access.trust();
+    }
+
+    /** One client for each coordinator, which asks no other. */
+    public List<CoordinatorClient> each() {
+        return coordinators.stream()
+                .map(coordinator -> new CoordinatorClient(List.of(coordinator), access, http, unreachable))
+                .toList();
+    }
+
+    /** The base addresses. */
+    public List<URI> coordinators() {
+        return coordinators;
+    }
+
+    /** The same for the library that follows the stream. */
+    Coordinators forStream() {
+        Coordinators named = Coordinators.at(coordinators);
+        Coordinators known = access.token().map(named::withToken).orElse(named);
+        return trust(coordinators, access).map(known::withTrust).orElse(known);
+    }
+
+    private Optional<String> authorization() {
+        return access.token().map(token -> "Bearer " + token);
+    }
+
+    /**
+     * Reads.
+     *
+     * @param path with query, beginning with a slash
+     * @throws ProblemException if a coordinator refused
+     * @throws CommandFailure if none could be reached
+     */
+    public String get(String path) {
+        return send(new Call("GET", path, "", READ_TIMEOUT));
+    }
+
+    /**
+     * Changes something.
+     *
+     * @param body JSON
+     * @param timeout for the whole answer
+     * @throws ProblemException if a coordinator refused
+     * @throws CommandFailure if none could be reached, or the outcome is unknown
+     */
+    public String post(String path, String body, Duration timeout) {
+        return send(new Call("POST", path, body, timeout));
+    }
+
+    /**
+     * Ends something. As {@link #post}, without a body.
+     *
+     * @param timeout for the whole answer
+     */
+    public String delete(String path, Duration timeout) {
+        return send(new Call("DELETE", path, "", timeout));
+    }
+
+    private String send(Call call) {
+        List<String> failures = new ArrayList<>();
+        Optional<ProblemException> unavailable = Optional.empty();
+        for (URI coordinator : reachableFirst()) {
+            try {
+                return sendTo(coordinator, call);
+            } catch (ProblemException e) {
+                // 503: this one has no leader to ask and did nothing, another one may be on the leader's side.
+                if (e.status() != UNAVAILABLE) {
+                    throw e;
+                }
+                unavailable = Optional.of(e);
+            } catch (IOException e) {
+                failures.add(coordinator + " (" + Reachability.reason(e) + ")");
+            }
+        }
+        if (unavailable.isPresent()) {
+            throw unavailable.get();
+        }
+        throw Reachability.none(failures);
+    }
+
+    private List<URI> reachableFirst() {
+        Set<URI> failed = Set.copyOf(unreachable);
+        return coordinators.stream()
+                .sorted(Comparator.comparing(failed::contains))
+                .toList();
+    }
+
+    private HttpResponse<String> exchange(URI coordinator, Call call) throws IOException, InterruptedException {
+        try {
+            var response = http.send(call.to(coordinator, authorization()), BodyHandlers.ofString());
+            unreachable.remove(coordinator);
+            return response;
+        } catch (IOException e) {
+            unreachable.add(coordinator);
+            throw e;
+        }
+    }
+
+    /** Throws IOException only when the call may be tried elsewhere. */
+    private String sendTo(URI coordinator, Call call) throws IOException {
+        try {
+            var response = exchange(coordinator, call);
+            if (response.statusCode() / 100 == 2) {
+                return response.body();
+            }
+            throw ProblemException.of(coordinator, response.statusCode(), response.body());
+        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
+            throw e;
+        } catch (UnresolvedAddressException e) {
+            throw new ConnectException("unknown host " + coordinator.getHost());
+        } catch (IOException e) {
+            if (call.repeatable()) {
+                throw e;
+            }
+            throw new CommandFailure(
+                    ExitCode.OUTCOME_UNKNOWN,
+                    "The request was sent to " + coordinator + ", but the answer did not come ("
+                            + Reachability.reason(e)
+                            + "). It may have been carried out: look at `slotkeeper history` before repeating it.",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for " + coordinator + ".", e);
+        }
+    }
+
+    private record Call(String method, String path, String body, Duration timeout) {
+        boolean repeatable() {
+            return method.equals("GET");
+        }
+
+        HttpRequest to(URI coordinator, Optional<String> authorization) {
+            HttpRequest.Builder request = HttpRequest.newBuilder(RestPaths.resolve(coordinator, path))
+                    .timeout(timeout)
+                    .header("Accept", "application/json");
+            authorization.ifPresent(token -> request.header(AUTHORIZATION, token));
+            if (method.equals("DELETE")) {
+                return request.DELETE().build();
+            }
+            return repeatable()
+                    ? request.GET().build()
+                    : request.header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.slotkeeper.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class CoordinatorClientTest {
+    private final List<HttpServer> servers = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    @Test
+    void aCoordinatorThatDidNotAnswerIsTriedLast() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        URI broken = serve(exchange -> {
+            attempts.incrementAndGet();
+            exchange.close();
+        });
+        URI healthy = serve(exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        CoordinatorClient client = new CoordinatorClient(List.of(broken, healthy));
+        client.get("/v1/status");
+        assertThat(attempts.getAndSet(0)).isPositive();
+
+        client.get("/v1/status");
+        client.post("/v1/pause", "{}", Duration.ofSeconds(10));
+
+        assertThat(attempts).hasValue(0);
+    }
+
+    private URI serve(HttpHandler handler) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        servers.add(server);
+        server.createContext("/", handler);
+        server.start();
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+}

@@ -1,0 +1,85 @@
+package io.slotkeeper.local;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import redis.embedded.core.ExecutableProvider;
+import redis.embedded.model.OsArchitecture;
+
+/** Extracts the redis-server that the embedded-redis library carries. */
+final class EmbeddedRedis {
+    private EmbeddedRedis() {}
+
+    /** The extracted executable; extracted again only when its size differs from the library's. */
+    static Path extract() {
+        return extract(cacheDirectory());
+    }
+
+    static Path extract(Path directory) {
+        String resource = resourceName();
+        try {
+
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Path target = directory.resolve(resource);
+            URLConnection content = open(resource);
+            if (!Files.isExecutable(target) || Files.size(target) != content.getContentLengthLong()) {
+                write(content, target);
+            }
+            return target;
+        } catch (IOException e) {
+            throw new RedisProcessException(
+                    "The embedded redis-server cannot be extracted to " + directory + ": " + e
+                            + ". Make the directory writable, set SLOTKEEPER_CACHE_DIR, or install redis-server.",
+                    e);
+        }
+    }
+
+    private static String resourceName() {
+        String resource = null;
+        try {
+            resource = ExecutableProvider.newProvidedVersionsMap().get(OsArchitecture.detectOSandArchitecture());
+        } catch (RuntimeException e) {
+            throw new RedisProcessException(
+                    "No embedded redis-server exists for this machine. Install redis-server.", e);
+        }
+        if (resource == null || resource.endsWith(".exe")) {
+            throw new RedisProcessException("No embedded redis-server exists for " + System.getProperty("os.name")
+                    + " on " + System.getProperty("os.arch") + ". Install redis-server 6.2 or newer.");
+        }
+        return resource.startsWith("/") ? resource.substring(1) : resource;
+    }
+
+    private static URLConnection open(String resource) throws IOException {
+        return Objects.requireNonNull(
+                        ExecutableProvider.class.getResource("/" + resource),
+                        () -> "embedded-redis lacks its own file " + resource)
+                .openConnection();
+    }
+
+    /** Writes aside and renames, so that two processes that extract at once both end with a whole file. */
+    private static void write(URLConnection content, Path target) throws IOException {
+        Path aside = Files.createTempFile(target.getParent(), "redis-server", ".part");
+        try (InputStream in = content.getInputStream()) {
+            Files.write(aside, in.readAllBytes());
+        }
+        Files.setPosixFilePermissions(aside, PosixFilePermissions.fromString("rwx------"));
+        Files.move(aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** The same as the launcher's. */
+    private static Path cacheDirectory() {
+        String own = Objects.requireNonNullElse(System.getenv("SLOTKEEPER_CACHE_DIR"), "");
+        if (!own.isBlank()) {
+            return Path.of(own);
+        }
+        String cache = Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), "");
+        Path base = cache.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
+        return base.resolve("slotkeeper");
+    }
+}

@@ -1,0 +1,88 @@
+package io.slotkeeper.local;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs {@code redis-server --version}: the one proof that a binary works on this machine. */
+final class RedisVersionProbe {
+    private static final Pattern VERSION = Pattern.compile("\\bv=(\\S+)");
+    private static final long TIMEOUT_SECONDS = 10;
+
+    private RedisVersionProbe() {}
+
+    static String read(Path binary) {
+        String output = outputOf(binary, "--version");
+        Matcher matcher = VERSION.matcher(output);
+        if (!matcher.find()) {
+            throw new RedisProcessException(binary + " --version does not answer like a redis-server: \""
+                    + output.strip() + "\". " + remedy(output));
+        }
+        return matcher.group(1);
+    }
+
+    static boolean isValkey(Path binary) {
+        return outputOf(binary, "--version").startsWith("Valkey");
+    }
+
+    /** Whether it knows a setting for TLS; the other one is refused by every server, so that it ends at once. */
+    static boolean hasTls(Path binary) {
+        return !outputOf(binary, "--tls-port", "0", "--maxmemory", "none").contains("'tls-port");
+    }
+
+    /** Whether it accepts a setting. Without a port the server exits right after it has checked its configuration. */
+    static boolean accepts(Path binary, String setting, String value) {
+        return outputOf(binary, "--port", "0", "--" + setting, value).contains("not listen anywhere");
+    }
+
+    private static String outputOf(Path binary, String... words) {
+        try {
+            // A file, not a pipe: reading a pipe would wait for ever if the program did not end.
+            Path output = Files.createTempFile("redis-version", ".txt");
+            try {
+                List<String> command = new ArrayList<>(List.of(words));
+                command.add(0, binary.toString());
+                Process process = new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+                awaitEnd(binary, process);
+                return Files.readString(output, StandardCharsets.UTF_8);
+            } finally {
+                Files.delete(output);
+            }
+        } catch (IOException e) {
+            throw new RedisProcessException(
+                    binary + " cannot be run: " + e.getMessage() + ". " + remedy(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private static void awaitEnd(Path binary, Process process) {
+        try {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new RedisProcessException(
+                        binary + " did not end within " + TIMEOUT_SECONDS + " s. " + remedy(""));
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+            throw new UncheckedIOException(new java.io.InterruptedIOException("interrupted while redis-server ends"));
+        }
+    }
+
+    private static String remedy(String output) {
+        String cause = output.contains("libssl") || output.contains("libcrypto")
+                ? "It needs OpenSSL 3 (libssl.so.3), which this machine lacks. "
+                : "";
+        return cause + "Install redis-server 6.2 or newer (Debian, Ubuntu: apt-get install redis-server)"
+                + " or name another binary.";
+    }
+}

@@ -1,0 +1,93 @@
+package io.slotkeeper.resp;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads what a Redis server answers, in version 2 of the protocol. For one thread, which waits as long as the stream does. */
+public final class RespReader {
+    private static final int LINE_BREAK = 2;
+
+    private final InputStream in;
+    private final String server;
+
+    /**
+     * A reader of one connection.
+     *
+     * @param in gives single bytes at little cost
+     * @param server who answers, for error messages
+     */
+    public RespReader(InputStream in, String server) {
+        this.in = in;
+        this.server = server;
+    }
+
+    /**
+     * The next answer.
+     *
+     * @throws EOFException if the connection ends before it does
+     */
+    public Answer read() throws IOException {
+        byte[] line = readLine();
+        if (line.length == 0) {
+            throw new IOException(server + " sent an empty line in place of an answer");
+        }
+        char kind = (char) line[0];
+        byte[] rest = Arrays.copyOfRange(line, 1, line.length);
+        if (kind != '$' && kind != '*') {
+            return Answer.line(kind, rest);
+        }
+        int length = number(new String(rest, StandardCharsets.US_ASCII));
+        if (length < 0) {
+            return Answer.nothing();
+        }
+        return kind == '$' ? Answer.line(kind, text(length)) : Answer.list(elements(length));
+    }
+
+    private static int number(String digits) throws IOException {
+        try {
+            return Integer.parseInt(digits);
+        } catch (NumberFormatException e) {
+            throw new IOException("an answer has no length", e);
+        }
+    }
+
+    private byte[] text(int length) throws IOException {
+        byte[] text = in.readNBytes(length);
+        if (in.readNBytes(LINE_BREAK).length < LINE_BREAK) {
+            throw ended();
+        }
+        return text;
+    }
+
+    private List<Answer> elements(int count) throws IOException {
+        List<Answer> elements = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            elements.add(read());
+        }
+        return elements;
+    }
+
+    /** A line without its end. */
+    public byte[] readLine() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw ended();
+            }
+            if (next != '\r') {
+                line.write(next);
+            }
+        }
+        return line.toByteArray();
+    }
+
+    private EOFException ended() {
+        return new EOFException(server + " closed the connection");
+    }
+}

@@ -1,0 +1,76 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.transfer.node.ShardNode;
+import io.slotkeeper.transfer.rdb.DumpedKey;
+import java.io.IOException;
+import java.util.function.Predicate;
+
+/**
+ * Asks the cluster which keys of a backup it lacks. A key counts as absent only if its primary says so, which makes the result a lower
+ * bound during a failover or migration, or without the right to run {@code EXISTS}.
+ */
+final class AbsentKeys {
+    private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
+
+    private final SlotBytes bytes = new SlotBytes();
+    private final KeySample keys = new KeySample();
+
+    private AbsentKeys() {}
+
+    static AbsentKeys find(RestoreInput input, RestoreTarget target, Predicate<DumpedKey> relevant)
+            throws IOException, InterruptedException {
+        AbsentKeys absent = new AbsentKeys();
+        input.read(() -> absent.new Probe(target, relevant), false);
+        return absent;
+    }
+
+    SlotBytes bytes() {
+        return bytes;
+    }
+
+    KeySample keys() {
+        return keys;
+    }
+
+    private final class Probe implements RestoreInput.Sink, KeyedPipeline.Outcome<DumpedKey> {
+        private final KeyedPipeline<DumpedKey> pipeline;
+        private final Predicate<DumpedKey> relevant;
+
+        Probe(RestoreTarget target, Predicate<DumpedKey> relevant) {
+            this.pipeline = new KeyedPipeline<>(target, this);
+            this.relevant = relevant;
+        }
+
+        @Override
+        public void write(DumpedKey key) throws IOException {
+            if (relevant.test(key)) {
+                pipeline.send(key.slot(), key, key.size(), EXISTS, key.name());
+            }
+        }
+
+        @Override
+        public void answered(ShardNode node, DumpedKey key, Answer answer) {
+            if (answer.integer() == 0) {
+                bytes.add(key);
+                keys.add(key.name());
+            }
+        }
+
+        @Override
+        public void lost(DumpedKey key, boolean sent, IOException cause) {
+            // Unknown is not absent.
+        }
+
+        @Override
+        public void finish() throws IOException {
+            pipeline.settle();
+        }
+
+        @Override
+        public void close() {
+            pipeline.close();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.slotkeeper.transfer.backup;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The totals of all RDBs of a backup. */
+public final class BackupContents {
+    private final List<Inspection> rdbs;
+
+    BackupContents(List<Inspection> rdbs) {
+        this.rdbs = List.copyOf(rdbs);
+    }
+
+    /** In the order of the manifest. */
+    List<Inspection> rdbs() {
+        return rdbs;
+    }
+
+    /** The number of selected keys that have not expired. */
+    public long keys() {
+        return rdbs.stream().mapToLong(Inspection::keys).sum();
+    }
+
+    /** The number of selected keys that have expired. */
+    public long expired() {
+        return rdbs.stream().mapToLong(Inspection::expired).sum();
+    }
+
+    /** The number of keys in databases other than 0. */
+    public long otherDatabases() {
+        return rdbs.stream().mapToLong(Inspection::otherDatabases).sum();
+    }
+
+    /** The number of function libraries. */
+    public int libraryCount() {
+        return LibraryLoader.named(libraries()).size();
+    }
+
+    List<byte[]> libraries() {
+        return rdbs.stream().flatMap(rdb -> rdb.libraries().stream()).toList();
+    }
+
+    /** One warning for each import or restore that was unfinished when the backup was taken. */
+    public List<String> incompleteDataWarnings() {
+        return rdbs.stream()
+                .flatMap(rdb -> rdb.marks().stream())
+                .distinct()
+                .map(TransferMark::warning)
+                .toList();
+    }
+
+    /** Identifies the data, regardless of where it is stored. */
+    String id() {
+        MessageDigest digest = MeasuredInput.sha256Digest();
+        rdbs.stream()
+                .map(Inspection::sha256)
+                .sorted()
+                .forEach(hash -> digest.update(hash.getBytes(StandardCharsets.US_ASCII)));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+}

@@ -1,0 +1,196 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.transfer.storage.Folder;
+import io.slotkeeper.transfer.storage.LocalFolder;
+import io.slotkeeper.transfer.storage.Storage;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+
+/**
+ * Opens what users name as a backup: a folder, the newest backup of a series, an archive, a pipe, or RDB files. The result is valid until
+ * this is closed.
+ */
+public final class BackupOpener implements Closeable {
+    /** The location that means standard input. */
+    public static final String STANDARD_INPUT = "-";
+
+    private final Storage storage;
+    private final InputStream standardInput;
+    private final Path bufferDirectory;
+    private final Deque<Closeable> resources = new ArrayDeque<>();
+
+    /** @param bufferDirectory holds a copy of piped input, because a restore reads its input twice */
+    public BackupOpener(Storage storage, InputStream standardInput, Path bufferDirectory) {
+        this.storage = storage;
+        this.standardInput = standardInput;
+        this.bufferDirectory = bufferDirectory;
+    }
+
+    /**
+     * Opens one backup, or any number of RDB files.
+     *
+     * @throws CommandFailure if a location does not exist or holds something else
+     */
+    public BackupSource open(List<String> locations) throws IOException {
+        Map<Manifest.Dump, Folder> rdbs = new LinkedHashMap<>();
+        for (String location : locations) {
+            String label = location.equals(STANDARD_INPUT) ? "standard input" : location;
+            Optional<Storage.StoredFile> file = file(location);
+            if (file.isPresent() && FileKind.of(file.get()) == FileKind.RDB) {
+                rdbs.put(
+                        Manifest.Dump.ofFile(
+                                label, file.get().name(), file.get().bytes()),
+                        file.get().folder());
+                continue;
+            }
+            BackupSource backup = file.isPresent() ? openArchive(file.get(), label) : openFolder(location);
+            if (locations.size() > 1) {
+                throw new CommandFailure(
+                        ExitCode.USAGE, label + " is a backup. Name one backup, or any number of RDB files.");
+            }
+            return backup;
+        }
+        List<Manifest.Dump> dumps = List.copyOf(rdbs.keySet());
+        return new BackupSource(
+                dumps.stream().map(Manifest.Dump::shard).collect(Collectors.joining(", ")),
+                Manifest.ofRdbs(dumps),
+                rdbs::get);
+    }
+
+    private Optional<Storage.StoredFile> file(String location) throws IOException {
+        if (location.equals(STANDARD_INPUT)) {
+            return Optional.of(Storage.file(buffer(standardInput)));
+        }
+        if (!Storage.isUrl(location) && isPipe(Path.of(location))) {
+            try (InputStream pipe = Files.newInputStream(Path.of(location))) {
+                return Optional.of(Storage.file(buffer(pipe)));
+            }
+        }
+        return storage.file(location);
+    }
+
+    private static boolean isPipe(Path path) {
+        return Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
+    }
+
+    private Path buffer(InputStream in) throws IOException {
+        try {
+            Path copy = Files.createTempFile(bufferDirectory, "slotkeeper-restore", ".tmp");
+            // Covers SIGINT and SIGTERM.
+            copy.toFile().deleteOnExit();
+            resources.push(() -> Files.deleteIfExists(copy));
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                in.transferTo(out);
+            }
+            return copy;
+        } catch (IOException e) {
+            throw new IOException(
+                    "the input could not be copied to " + bufferDirectory + " (--buffer chooses another directory): "
+                            + e,
+                    e);
+        }
+    }
+
+    private BackupSource openArchive(Storage.StoredFile file, String label) throws IOException {
+        switch (FileKind.of(file)) {
+            case AOF -> throw aof(label);
+            case COMPRESSED -> throw failure(label + " is compressed. Decompress it into `slotkeeper restore -`.");
+            case RDB, OTHER ->
+                throw failure(
+                        label + (file.bytes() == 0 ? " is empty." : " is neither an RDB file nor a backup archive."));
+            case ZIP -> {}
+        }
+        try {
+            FileSystem archive = FileSystems.newFileSystem(localCopy(file));
+            resources.push(archive);
+            return openBackup(new LocalFolder(archive.getPath("/")), label);
+        } catch (ZipException | ProviderNotFoundException e) {
+            throw new CommandFailure(ExitCode.FAILED, label + " is a truncated or damaged archive.", e);
+        }
+    }
+
+    private Path localCopy(Storage.StoredFile file) throws IOException {
+        if (file.folder() instanceof LocalFolder local) {
+            return local.directory().resolve(file.name());
+        }
+        try (InputStream in = file.open()) {
+            return buffer(in);
+        }
+    }
+
+    private BackupSource openFolder(String location) throws IOException {
+        Folder folder = storage.folder(location);
+        Folder.Listing listing = folder.list();
+        if (listing.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, location + " does not exist or is empty.");
+        }
+        if (listing.files().containsKey(Manifest.NAME)) {
+            return openBackup(folder, location);
+        }
+        Optional<Folder> newest = new BackupShelf(folder).newest();
+        if (newest.isEmpty()
+                && (listing.folders().contains("appendonlydir")
+                        || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {
+            throw aof(location);
+        }
+        return openBackup(newest.orElse(folder), newest.map(Folder::toString).orElse(location));
+    }
+
+    private static BackupSource openBackup(Folder folder, String label) throws IOException {
+        byte[] json;
+        try (InputStream in = folder.read(Manifest.NAME)) {
+            json = in.readAllBytes();
+        } catch (NoSuchFileException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    label + " holds no complete backup: it has no " + Manifest.NAME
+                            + ". Use an earlier backup, or name the RDB files.",
+                    e);
+        }
+        try {
+            Manifest manifest = Manifest.parse(json);
+            if (manifest.format() != Manifest.FORMAT || manifest.dumps() == null) {
+                throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format "
+                        + Manifest.FORMAT + ". Restore it with the release that wrote it, or a later one.");
+            }
+            manifest.requireConsistent();
+            return new BackupSource(label, manifest, dump -> folder);
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "The manifest of " + label + " is damaged: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private static CommandFailure aof(String label) {
+        return failure(label + " holds an append-only file (AOF). " + BackupSource.AOF_ADVICE + ".");
+    }
+
+    private static CommandFailure failure(String message) {
+        return new CommandFailure(ExitCode.FAILED, message);
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!resources.isEmpty()) {
+            resources.pop().close();
+        }
+    }
+}

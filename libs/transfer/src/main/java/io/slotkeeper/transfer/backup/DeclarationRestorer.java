@@ -1,0 +1,126 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.core.declare.AclRules;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Declares the users, settings and functions of a backup in a cluster. */
+record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int MAX_ATTEMPTS = 10;
+    /** The replies of a cluster whose coordinators or agents are of release 0.2. */
+    private static final Set<String> CANNOT_CHECK = Set.of("UNKNOWN_PATH", "WRONG_STATE");
+
+    private record Item(String kind, String name, String field, String value) {
+        String request(boolean force) {
+            Map<String, Object> request = new HashMap<>(Map.of(kind, name, field, value));
+            if (force && kind.equals("setting")) {
+                request.put("force", true);
+            }
+            return Json.write(request);
+        }
+
+        @Override
+        public String toString() {
+            return kind + " '" + name + "'";
+        }
+    }
+
+    /** Leaves out the names that the cluster has declared already. */
+    Declarations notYetDeclared(Declarations saved) {
+        if (saved.equals(Declarations.NONE)) {
+            return saved;
+        }
+        Declarations missing = saved.minus(Declarations.parse(client.get(Declarations.PATH)));
+        List<Item> kept = items(saved.minus(missing));
+        if (!kept.isEmpty()) {
+            listener.accept("Already declared, and kept unless you add --replace: " + names(kept) + ".");
+        }
+        return missing;
+    }
+
+    /** Returns one sentence for each declaration that the cluster would refuse. */
+    List<String> check(Declarations wanted) throws InterruptedException {
+        List<String> refused = new ArrayList<>();
+        for (Item item : items(wanted)) {
+            try {
+                post(Declarations.PATH + "/check", item.request(false));
+            } catch (ProblemException e) {
+                if (CANNOT_CHECK.contains(e.code())) {
+                    listener.accept("Warning: users and settings cannot be checked in advance: " + e.getMessage());
+                    break;
+                }
+                refused.add("The cluster refuses the " + item + ": " + e.getMessage() + ".");
+            }
+        }
+        return refused;
+    }
+
+    /**
+     * Declares all of them, and returns one sentence for each that was refused.
+     *
+     * @param force whether settings may evict keys
+     */
+    List<String> declare(Declarations wanted, boolean force) throws InterruptedException {
+        List<String> problems = new ArrayList<>();
+        List<Item> declared = new ArrayList<>();
+        for (Item item : items(wanted)) {
+            try {
+                post(Declarations.PATH, item.request(force));
+                declared.add(item);
+            } catch (CommandFailure e) {
+                problems.add("The " + item + " was not restored: " + e.getMessage() + ".");
+            }
+        }
+        if (!declared.isEmpty()) {
+            listener.accept("Declared " + names(declared) + ".");
+        }
+        return problems;
+    }
+
+    private static String names(List<Item> items) {
+        return items.stream().map(Item::toString).collect(Collectors.joining(", "));
+    }
+
+    private static List<Item> items(Declarations declarations) {
+        List<Item> items = new ArrayList<>();
+        declarations.settings().forEach((name, value) -> items.add(new Item("setting", name, "value", value)));
+        declarations.functions().forEach((name, code) -> items.add(new Item("function", name, "code", code)));
+        declarations.users().forEach((name, rules) -> items.add(new Item("user", name, "rules", completeRules(rules))));
+        return items;
+    }
+
+    /** Rules that mention no password would keep the passwords of an existing user of that name. */
+    private static String completeRules(String saved) {
+        boolean setsPasswords =
+                Stream.of(saved.split(" ")).anyMatch(word -> word.startsWith("#") || word.equals("nopass"));
+        return (setsPasswords ? "" : "reset ") + AclRules.portable(saved);
+    }
+
+    private void post(String path, String request) throws InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                client.post(path, request, TIMEOUT);
+                return;
+            } catch (ProblemException e) {
+                if (!e.code().equals("WRONG_STATE") || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                // An agent has just started, or a shard is failing over.
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+    }
+}

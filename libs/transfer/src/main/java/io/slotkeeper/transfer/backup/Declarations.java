@@ -1,0 +1,126 @@
+package io.slotkeeper.transfer.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.core.declare.MemoryRules;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.ShardNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The users, settings and functions that are declared for all nodes, as the manifest stores them.
+ *
+ * @param users ACL rules with password hashes, by name
+ * @param settings values by name
+ * @param functions library code by name
+ */
+public record Declarations(Map<String, String> users, Map<String, String> settings, Map<String, String> functions) {
+    static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
+    static final String PATH = "/v1/declared";
+
+    private static final int ACL_LIST_WORDS = 3;
+    private static final Pattern PASSWORD_HASH = Pattern.compile("(?<=^| )#[0-9a-f]{64}( |$)");
+
+    public Declarations {
+        users = Objects.requireNonNullElse(users, Map.of());
+        settings = Objects.requireNonNullElse(settings, Map.of());
+        functions = Objects.requireNonNullElse(functions, Map.of());
+    }
+
+    /**
+     * Reads the declarations of a cluster. Coordinators never reveal password hashes, so the users come from a node.
+     */
+    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener)
+            throws IOException {
+        Declarations declared = parse(client.get(PATH));
+        if (declared.users.isEmpty()) {
+            return declared;
+        }
+        Map<String, String> users = new TreeMap<>();
+        try (NodeLink link = NodeLink.open(node, access)) {
+            Answer list = link.ask("ACL", "LIST");
+            for (Answer line : list.elements()) {
+                String[] words = line.text().split(" ", ACL_LIST_WORDS);
+                if (words.length == ACL_LIST_WORDS && declared.users.containsKey(words[1])) {
+                    users.put(words[1], words[2]);
+                }
+            }
+            Set<String> missing = minus(declared.users, users.keySet()).keySet();
+            if (!missing.isEmpty()) {
+                listener.accept("Warning: the declared users " + String.join(", ", missing) + " are not saved, because "
+                        + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
+            }
+        }
+        return new Declarations(users, declared.settings, declared.functions);
+    }
+
+    /** Parses the response of {@value #PATH}. The text is kept exactly, including the line breaks of libraries. */
+    static Declarations parse(String response) {
+        JsonNode declared = Json.parse(response);
+        return new Declarations(
+                values(declared.path("users"), "rules"),
+                values(declared.path("settings"), "value"),
+                values(declared.path("functions"), "code"));
+    }
+
+    private static Map<String, String> values(JsonNode list, String field) {
+        Map<String, String> values = new TreeMap<>();
+        Json.elements(list)
+                .forEach(each ->
+                        values.put(each.path("name").asText(), each.path(field).asText()));
+        return values;
+    }
+
+    Declarations withoutPasswordHashes() {
+        Map<String, String> redacted = new TreeMap<>(users);
+        redacted.replaceAll(
+                (name, rules) -> PASSWORD_HASH.matcher(rules).replaceAll("").strip());
+        return new Declarations(redacted, settings, functions);
+    }
+
+    Declarations without(Set<String> settingNames) {
+        return new Declarations(users, minus(settings, settingNames), functions);
+    }
+
+    /** Leaves out every name that the other has. */
+    Declarations minus(Declarations other) {
+        return new Declarations(
+                minus(users, other.users.keySet()),
+                minus(settings, other.settings.keySet()),
+                minus(functions, other.functions.keySet()));
+    }
+
+    private static Map<String, String> minus(Map<String, String> values, Set<String> names) {
+        Map<String, String> rest = new TreeMap<>(values);
+        rest.keySet().removeAll(names);
+        return rest;
+    }
+
+    /** Release 0.2.0 wrote the line breaks of libraries into the manifest as {@code ?}. The RDBs have the intact code. */
+    Declarations repairedFrom(List<byte[]> libraries) {
+        Map<String, String> repaired = new TreeMap<>(functions);
+        LibraryLoader.named(libraries)
+                .forEach((name, raw) -> repaired.computeIfPresent(
+                        name,
+                        (same, code) -> code.contains("\n")
+                                ? code
+                                : new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+        return new Declarations(users, settings, repaired);
+    }
+
+    /** The declared {@code maxmemory} in bytes; 0 for none. */
+    long maxmemory() {
+        return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
+    }
+}

@@ -1,0 +1,124 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.rdb.DumpReader;
+import io.slotkeeper.transfer.rdb.DumpedKey;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What an RDB contains. Backup, verification and restore all parse an RDB with this class, so they agree on what is readable. */
+final class Inspection {
+    /** Receives the keys that are selected and have not expired. They carry no payload. */
+    interface KeyVisitor {
+        KeyVisitor NONE = key -> {};
+
+        void visit(DumpedKey key) throws IOException;
+    }
+
+    private final BitSet slots = new BitSet();
+    private final Set<TransferMark> marks = EnumSet.noneOf(TransferMark.class);
+    private long keys;
+    private long expired;
+    private long otherDatabases;
+    private long largestValue;
+    private long bytes;
+    private String sha256 = "";
+    private boolean aofBase;
+    private List<byte[]> libraries = List.of();
+
+    private Inspection() {}
+
+    /**
+     * Parses an RDB to its end.
+     *
+     * @param copy receives every byte that is read
+     * @param nowMillis keys that expire before this time count as expired
+     * @throws DumpFormatException if the RDB is damaged or uses an unknown format
+     */
+    static Inspection of(InputStream rdb, OutputStream copy, Selection selection, long nowMillis, KeyVisitor visitor)
+            throws IOException {
+        Inspection found = new Inspection();
+        MeasuredInput measured = new MeasuredInput(rdb, copy);
+        DumpReader reader = new DumpReader(measured, false);
+        for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
+            found.add(next.get(), selection, nowMillis, visitor);
+        }
+        reader.requireEndOfFile();
+        found.bytes = measured.bytes();
+        found.sha256 = measured.sha256();
+        found.aofBase = reader.isAofBase();
+        found.libraries = reader.libraries();
+        return found;
+    }
+
+    private void add(DumpedKey key, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
+        // A restore holds the values of keys that it skips in memory too.
+        largestValue = Math.max(largestValue, key.size());
+        Optional<TransferMark> mark = TransferMark.of(key.name());
+        if (key.database() != 0) {
+            otherDatabases++;
+        } else if (mark.isPresent()) {
+            marks.add(mark.get());
+        } else if (selection.includes(key)) {
+            if (key.isExpiredAt(nowMillis)) {
+                expired++;
+            } else {
+                keys++;
+                slots.set(key.slot());
+                visitor.visit(key);
+            }
+        }
+    }
+
+    /** The number of selected keys that have not expired. */
+    long keys() {
+        return keys;
+    }
+
+    /** The slots of those keys. */
+    SlotSet slots() {
+        return SlotSet.ofSlots(slots.stream());
+    }
+
+    /** The number of selected keys that have expired. */
+    long expired() {
+        return expired;
+    }
+
+    /** The number of keys in databases other than 0. */
+    long otherDatabases() {
+        return otherDatabases;
+    }
+
+    /** The size of the largest key in the RDB, in bytes. */
+    long largestValue() {
+        return largestValue;
+    }
+
+    Set<TransferMark> marks() {
+        return marks;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    String sha256() {
+        return sha256;
+    }
+
+    boolean isAofBase() {
+        return aofBase;
+    }
+
+    /** The code of the function libraries. */
+    List<byte[]> libraries() {
+        return libraries;
+    }
+}

@@ -1,0 +1,58 @@
+package io.slotkeeper.transfer.backup;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Which keys are meant, as {@code KEYS} and {@code SCAN} take it: {@code * ? [a-z] [^a]}, and a backslash before a sign that stands for itself. */
+public final class KeyPattern {
+    private final Pattern regex;
+
+    /** Reads it: every text is a pattern. */
+    public KeyPattern(String text) {
+        // Keys are bytes, and so one sign each here.
+        this.regex = Pattern.compile(regex(latin(text.getBytes(StandardCharsets.UTF_8))), Pattern.DOTALL);
+    }
+
+    private static String latin(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Whether the name of a key matches. */
+    public boolean matches(byte[] key) {
+        return regex.matcher(latin(key)).matches();
+    }
+
+    private static String regex(String text) {
+        StringBuilder regex = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char sign = text.charAt(i);
+            int end = sign == '[' ? text.indexOf(']', i + 1) : -1;
+            if (sign == '*') {
+                // Several in a row mean no more than one, and would take a matcher ages.
+                regex.append(text.startsWith("*", i + 1) ? "" : ".*");
+            } else if (sign == '?') {
+                regex.append('.');
+            } else if (end > i + 1) {
+                regex.append(oneOf(text.substring(i + 1, end)));
+                i = end;
+            } else {
+                i += sign == '\\' && i + 1 < text.length() ? 1 : 0;
+                regex.append(Pattern.quote(text.substring(i, i + 1)));
+            }
+        }
+        return regex.toString();
+    }
+
+    private static String oneOf(String signs) {
+        boolean none = signs.startsWith("^") && signs.length() > 1;
+        StringBuilder regex = new StringBuilder(none ? "[^" : "[");
+        for (int i = none ? 1 : 0; i < signs.length(); i++) {
+            int from = signs.charAt(i);
+            i += signs.startsWith("-", i + 1) && i + 2 < signs.length() ? 2 : 0;
+            int to = signs.charAt(i);
+            regex.append(String.format(Locale.ROOT, "\\x%02x-\\x%02x", Math.min(from, to), Math.max(from, to)));
+        }
+        return regex.append(']').toString();
+    }
+}

@@ -1,0 +1,119 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.core.lease.LineageNote;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.RefusedByNodeException;
+import io.slotkeeper.transfer.node.ShardMap;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Gives every shard the libraries of functions of a backup.
+ *
+ * @param listener receives warnings
+ */
+public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
+    private static final Pattern NAME = Pattern.compile("name=[\"']?(\\w+)", Pattern.CASE_INSENSITIVE);
+
+    /** A character for each byte: code need not be UTF-8. */
+    private static final Charset RAW = StandardCharsets.ISO_8859_1;
+
+    /**
+     * Libraries by the names that they give themselves. Without the one in which Slotkeeper notes facts about its data, which are not true of the
+     * new data.
+     */
+    public static Map<String, String> named(List<byte[]> libraries) {
+        Map<String, String> named = new TreeMap<>();
+        for (byte[] library : libraries) {
+            String code = new String(library, RAW);
+            named.put(name(code), code);
+        }
+        named.remove(LineageNote.LIBRARY);
+        return named;
+    }
+
+    /** Loads the libraries into all shards, and reports those that are refused to the listener. */
+    public void load(List<byte[]> libraries, boolean replace) throws IOException {
+        load(libraries, replace, target.shards()).forEach(listener);
+    }
+
+    /** Loads the libraries into these shards, and returns one sentence for each library that was refused. */
+    List<String> load(List<byte[]> libraries, boolean replace, List<ShardMap.Shard> shards) throws IOException {
+        Map<String, String> refused = new TreeMap<>();
+        Set<String> kept = new TreeSet<>();
+        for (Map.Entry<String, String> library : named(libraries).entrySet()) {
+            String name = library.getKey();
+            for (ShardMap.Shard shard : shards) {
+                Answer answer = replace
+                        ? change(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue())
+                        : change(shard, "FUNCTION", "LOAD", library.getValue());
+                if (answer.isError() && answer.text().contains("Library '" + name + "' already exists")) {
+                    kept.add(name);
+                } else if (answer.isError()) {
+                    refused.putIfAbsent(
+                            name,
+                            "Shard " + shard.id() + " refused the function library '" + name + "': " + answer.text()
+                                    + ".");
+                }
+            }
+        }
+        if (!kept.isEmpty()) {
+            listener.accept("These function libraries already exist and are kept: " + String.join(", ", kept) + ".");
+        }
+        return List.copyOf(refused.values());
+    }
+
+    /** Returns why one of these shards cannot load any library; empty if all of them can. */
+    Optional<String> obstacle(List<ShardMap.Shard> shards) throws IOException {
+        for (ShardMap.Shard shard : shards) {
+            // A server that supports the command complains about the empty code, and loads nothing.
+            Answer answer = change(shard, "FUNCTION", "LOAD", "");
+            if (answer.code().equals("NOPERM") || answer.text().contains("unknown command")) {
+                return Optional.of("The backup has functions, but shard " + shard.id()
+                        + " refuses FUNCTION LOAD, which needs Redis 7 and the right +function.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Removes libraries by their names. */
+    public void delete(List<String> names) throws IOException {
+        for (ShardMap.Shard shard : target.shards()) {
+            for (String name : names) {
+                // One that is gone already is as good.
+                change(shard, "FUNCTION", "DELETE", name);
+            }
+        }
+    }
+
+    /** Returns no refusal that passes, as that of a fenced primary does. */
+    private Answer change(ShardMap.Shard shard, String... words) throws IOException {
+        return target.patiently(() -> {
+            try (NodeLink link = target.open(shard)) {
+                link.send(Stream.of(words).map(word -> word.getBytes(RAW)).toArray(byte[][]::new));
+                Answer answer = link.read();
+                if (answer.isError() && !RestoreFailure.isFinal(answer)) {
+                    throw new RefusedByNodeException(link.node(), words[0], answer);
+                }
+                return answer;
+            }
+        });
+    }
+
+    private static String name(String code) {
+        Matcher name = NAME.matcher(code.lines().findFirst().orElse(""));
+        return name.find() ? name.group(1) : "";
+    }
+}

@@ -1,0 +1,152 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.ShardMap;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Restores a backup into a cluster, each key to the shard that owns its slot now. An instance runs once.
+ *
+ * <pre>
+ * plan      parse the whole backup and check it against the cluster; a dry run ends here
+ * mark      record in the cluster which backup is being restored
+ * copy      load functions and keys, and repeat that for slots whose primary failed meanwhile
+ * count     check that the cluster holds the keys
+ * declare   restore settings and users last, so that applications cannot log in to partial data
+ * </pre>
+ */
+public final class Restore {
+    private final CoordinatorClient client;
+    private final NodeAccess access;
+    private final RestoreOptions options;
+    private final Consumer<String> listener;
+    private final RestoreCount count = new RestoreCount();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private volatile boolean started;
+
+    /** @param listener receives progress and warnings, on any thread */
+    public Restore(CoordinatorClient client, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
+        this.client = client;
+        this.access = access;
+        this.options = options;
+        this.listener = listener;
+    }
+
+    /**
+     * Runs the restore.
+     *
+     * @throws CommandFailure if it is refused or cannot finish; the message says whether the cluster has changed
+     */
+    public RestoreResult run(BackupSource source) {
+        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
+            RestoreTarget target = new RestoreTarget(client, access);
+            RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, crew);
+            BackupContents contents = plan.input().contents();
+            if (options.has(Flag.DRY_RUN)) {
+                return new RestoreResult(
+                        contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
+            }
+            listener.accept("Restoring " + contents.keys() + " keys from " + source + " into "
+                    + target.shards().size() + " shards.");
+            started = true;
+            execute(plan, target);
+            return new RestoreResult(
+                    count.restored.sum(),
+                    count.present.sum(),
+                    count.expired.sum(),
+                    count.unreadable.count(),
+                    List.copyOf(problems));
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, describe(e.getMessage()), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, describe("interrupted"), e);
+        }
+    }
+
+    private String describe(String cause) {
+        if (!started) {
+            return "Nothing was restored: " + cause + ".";
+        }
+        return "The restore stopped after " + count.restored.sum() + " keys: " + cause
+                + ". To continue, run the command again" + (options.isPartial() ? "." : " with --resume.");
+    }
+
+    private void reportProgress() {
+        listener.accept(started ? count.restored.sum() + " keys restored so far." : "Checking the backup.");
+    }
+
+    private void execute(RestorePlan plan, RestoreTarget target) throws IOException, InterruptedException {
+        RestoreMark mark = new RestoreMark(target);
+        try (LossWatch watch = new LossWatch(target)) {
+            if (plan.full()) {
+                mark.write(plan.input().contents().id());
+            }
+            copy(plan, target, SlotSet.all(), count, listener);
+            repairLosses(plan, target, watch);
+            if (count.unreadable.count() > 0) {
+                problems.add("The servers rejected the values of " + count.unreadable
+                        + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
+            }
+            if (plan.full()) {
+                checkKeyCount(plan, target, watch);
+                problems.addAll(new DeclarationRestorer(client, listener)
+                        .declare(plan.declarations(), options.has(Flag.FORCE)));
+                repairLosses(plan, target, watch);
+                mark.remove();
+            }
+        }
+    }
+
+    /** Returns whether a primary had failed. */
+    private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch)
+            throws IOException, InterruptedException {
+        boolean repaired = false;
+        for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
+            listener.accept("A primary was replaced or restarted. Restoring the keys that it may lack again.");
+            copy(plan, target, lost, new RestoreCount(), message -> {});
+            repaired = true;
+        }
+        return repaired;
+    }
+
+    /** @param doubtful slots whose keys may still have their values from before the restore; elsewhere only clients have changed them */
+    private void copy(
+            RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages)
+            throws IOException, InterruptedException {
+        boolean replace = options.has(Flag.REPLACE);
+        List<ShardMap.Shard> shards =
+                target.shards().stream().filter(plan.functionShards()).toList();
+        problems.addAll(
+                new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
+        plan.input().read(() -> new KeyWriter(target, replace ? doubtful : SlotSet.empty(), counted), plan.inOrder());
+    }
+
+    /** DBSIZE is cheap but not exact while slots move, so a shortfall is confirmed key by key. */
+    private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch)
+            throws IOException, InterruptedException {
+        long keys = new RestoreMark(target).otherKeys();
+        if (count.unreadable.count() > 0 || keys >= plan.tally().lastingKeys()) {
+            return;
+        }
+        KeySample absent;
+        do {
+            absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting)
+                    .keys();
+        } while (repairLosses(plan, target, watch));
+        if (absent.count() > 0) {
+            problems.add(
+                    "The cluster lacks " + absent
+                            + " that a client deleted during the restore. To restore them, run the command again with --resume.");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.RefusedByNodeException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The key that identifies the backup of an unfinished full restore. It keeps a resumed restore from mixing two backups. A user who may not
+ * access the key restores without it.
+ */
+record RestoreMark(RestoreTarget target) {
+    private static final String KEY = TransferMark.RESTORE.key();
+
+    /** Returns the ID of the backup whose restore is unfinished. */
+    Optional<String> read() throws IOException {
+        return run("GET", KEY).filter(answer -> !answer.isAbsent()).map(Answer::text);
+    }
+
+    /** Counts the keys of the cluster, without this one. */
+    long otherKeys() throws IOException {
+        return target.keys() - (read().isPresent() ? 1 : 0);
+    }
+
+    void write(String backupId) throws IOException {
+        // Only if it can be removed later.
+        if (run("DEL", KEY).isPresent()) {
+            run("SET", KEY, backupId);
+        }
+    }
+
+    void remove() throws IOException {
+        run("DEL", KEY);
+    }
+
+    private Optional<Answer> run(String... command) throws IOException {
+        return target.patiently(() -> {
+            try (NodeLink link = NodeLink.open(target.owner(KeySlot.of(RespWriter.bytes(KEY))), target.access())) {
+                Answer answer = link.ask(command);
+                if (answer.isError() && !answer.code().equals("NOPERM")) {
+                    throw new RefusedByNodeException(link.node(), command[0], answer);
+                }
+                return Optional.of(answer).filter(reply -> !reply.isError());
+            }
+        });
+    }
+}

@@ -1,0 +1,148 @@
+package io.slotkeeper.transfer.backup;
+
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
+import io.slotkeeper.transfer.node.ShardMap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Parses a backup and checks it against the cluster. It changes nothing.
+ *
+ * <pre>
+ * always refused          a damaged backup, keys in the cluster, other databases, too little memory, a value above proto-max-bulk-len
+ * refused without force   values, functions or declarations that the servers cannot hold; a declared maxmemory that is too small;
+ *                         the base of an AOF; files that share keys; resuming with a different backup
+ * </pre>
+ */
+final class RestorePlanner {
+    private final CoordinatorClient client;
+    private final RestoreTarget target;
+    private final RestoreOptions options;
+    private final Consumer<String> listener;
+    private final List<String> objections = new ArrayList<>();
+
+    RestorePlanner(CoordinatorClient client, RestoreTarget target, RestoreOptions options, Consumer<String> listener) {
+        this.client = client;
+        this.target = target;
+        this.options = options;
+        this.listener = listener;
+    }
+
+    /** Returns the plan, or throws with the reasons against it. */
+    RestorePlan plan(BackupSource source, Crew crew) throws IOException, InterruptedException {
+        requireEmptyCluster();
+        KeyTally tally = new KeyTally(target);
+        Selection selection = options.selection();
+        RestoreInput input =
+                new RestoreInput(source, selection, source.inspect(crew, selection, target.nowMillis(), tally), crew);
+        checkBackup(input);
+        boolean full = isFull(input.contents());
+        checkValues(input, tally);
+        Predicate<ShardMap.Shard> functionShards =
+                shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
+        checkFunctions(input.contents(), functionShards);
+        Declarations declarations = full ? declarations(input) : Declarations.NONE;
+        checkMemory(new RoomCheck(target, input, tally.bytes()), declarations);
+        boolean duplicates = checkDuplicates(input);
+        if (!objections.isEmpty() && !options.has(Flag.FORCE)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Nothing was restored. " + String.join(" ", objections) + " To restore anyway, add --force.");
+        }
+        objections.forEach(objection -> listener.accept("Warning: " + objection));
+        return new RestorePlan(input, tally, full, functionShards, declarations, duplicates);
+    }
+
+    private void requireEmptyCluster() throws IOException {
+        long keys = options.isPartial() || options.has(Flag.RESUME) ? 0 : new RestoreMark(target).otherKeys();
+        if (keys > 0) {
+            throw new RestoreFailure(
+                    "the cluster holds " + keys
+                            + " keys. Add --resume to continue an interrupted restore, --shard or --slots to"
+                            + " recover a lost shard, or --match to choose keys (--match '*' for all). Existing keys stay unchanged unless you add --replace");
+        }
+    }
+
+    private void checkBackup(RestoreInput input) throws RestoreFailure {
+        long others = input.contents().otherDatabases();
+        if (others > 0 && !options.isPartial() && !options.has(Flag.SKIP_OTHER_DATABASES)) {
+            throw new RestoreFailure(
+                    others
+                            + " keys are in databases other than 0, and only database 0 can be restored. Add --skip-other-databases to leave them out");
+        }
+        if (others > 0) {
+            listener.accept("Skipping " + others + " keys of databases other than 0.");
+        }
+        input.contents().incompleteDataWarnings().forEach(listener);
+        input.source().aofBaseWarnings(input.contents()).forEach(warning -> objections.add(warning + "."));
+    }
+
+    private boolean isFull(BackupContents contents) throws IOException {
+        if (options.isPartial() && !options.matchesEverything()) {
+            return false;
+        }
+        Optional<String> unfinished = new RestoreMark(target).read();
+        boolean sameBackup = unfinished.equals(Optional.of(contents.id()));
+        if (options.isPartial() && !options.has(Flag.RESUME)) {
+            return sameBackup;
+        }
+        if (options.has(Flag.RESUME) && unfinished.isPresent() && !sameBackup) {
+            objections.add("The interrupted restore used a different backup, so the cluster would hold a mix of both.");
+        }
+        return true;
+    }
+
+    private void checkValues(RestoreInput input, KeyTally tally) throws IOException, InterruptedException {
+        objections.addAll(tally.obstacles());
+        tally.losses().forEach(listener);
+        KeySample rejected = tally.needsModules() ? ModuleProbe.rejectedKeys(input, target) : new KeySample();
+        if (rejected.count() > 0) {
+            objections.add("The servers lack the module for " + rejected + ".");
+        }
+    }
+
+    private void checkFunctions(BackupContents contents, Predicate<ShardMap.Shard> functionShards) throws IOException {
+        List<ShardMap.Shard> shards =
+                target.shards().stream().filter(functionShards).toList();
+        if (shards.isEmpty() && options.match().isPresent()) {
+            listener.accept(
+                    "--match restores only keys. Functions, users and settings are restored without it, or with --resume.");
+        }
+        if (contents.libraryCount() > 0) {
+            new LibraryLoader(target, listener).obstacle(shards).ifPresent(objections::add);
+        }
+    }
+
+    private Declarations declarations(RestoreInput input) throws InterruptedException {
+        Declarations saved = input.source()
+                .manifest()
+                .declarations()
+                .without(options.skippedSettings())
+                .repairedFrom(input.contents().libraries());
+        DeclarationRestorer restorer = new DeclarationRestorer(client, listener);
+        Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
+        objections.addAll(restorer.check(wanted));
+        return wanted;
+    }
+
+    private void checkMemory(RoomCheck room, Declarations declarations) throws IOException, InterruptedException {
+        room.requireRoom();
+        room.objectionTo(declarations.maxmemory()).ifPresent(objections::add);
+    }
+
+    private boolean checkDuplicates(RestoreInput input) throws IOException, InterruptedException {
+        long duplicates = DuplicateKeys.count(input, target.nowMillis());
+        if (duplicates > 0) {
+            objections.add(duplicates + " keys occur in more than one of the files. The "
+                    + (options.has(Flag.REPLACE) ? "last" : "first") + " file that has a key wins.");
+        }
+        return duplicates > 0;
+    }
+}

@@ -1,0 +1,30 @@
+package io.slotkeeper.transfer.backup;
+
+import java.util.concurrent.TimeUnit;
+
+/** Lets so many bytes pass in a second, of all threads together. */
+final class Throttle {
+    private static final double NANOS = 1e9;
+
+    private final long bytesPerSecond;
+    private long freeNanos = System.nanoTime();
+
+    /** @param bytesPerSecond 0 for no limit */
+    Throttle(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /** Waits until they may pass. */
+    void pass(int bytes) throws InterruptedException {
+        if (bytesPerSecond > 0) {
+            TimeUnit.NANOSECONDS.sleep(reserve(bytes));
+        }
+    }
+
+    private synchronized long reserve(int bytes) {
+        long now = System.nanoTime();
+        long wait = Math.max(0, freeNanos - now);
+        freeNanos = now + wait + (long) (bytes * NANOS / bytesPerSecond);
+        return wait;
+    }
+}

@@ -1,0 +1,43 @@
+package io.slotkeeper.transfer.backup;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The keys that mark a cluster whose data is incomplete because an import or a restore has not finished. */
+public enum TransferMark {
+    IMPORT("slotkeeper:import", "an import"),
+    RESTORE("slotkeeper:restore", "a restore");
+
+    private static final TransferMark[] ALL = values();
+
+    private final String key;
+    private final byte[] keyBytes;
+    private final String label;
+
+    TransferMark(String key, String label) {
+        this.key = key;
+        this.keyBytes = key.getBytes(StandardCharsets.US_ASCII);
+        this.label = label;
+    }
+
+    static Optional<TransferMark> of(byte[] key) {
+        for (TransferMark mark : ALL) {
+            if (Arrays.equals(mark.keyBytes, key)) {
+                return Optional.of(mark);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The name of the key. */
+    public String key() {
+        return key;
+    }
+
+    /** The warning for a backup that contains this key. */
+    String warning() {
+        return "Warning: the backup may lack data because " + label
+                + " had not finished when it was taken (it contains the key " + key + ").";
+    }
+}

@@ -1,0 +1,158 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.backup.RestoreFailure;
+import io.slotkeeper.transfer.node.RefusedByNodeException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** One follower for each server of the source, each with a thread of its own. */
+final class Crew implements Closeable {
+    private static final long END_MILLIS = TimeUnit.SECONDS.toMillis(70);
+
+    private final ImportContext context;
+    private final SourceServers servers;
+    private final List<SourceNode> nodes;
+    private final List<Follower> followers = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private boolean closed;
+
+    /** Starts no thread yet. */
+    Crew(ImportContext context, SourceServers servers) {
+        this.context = context;
+        this.servers = servers;
+        this.nodes = servers.nodes();
+    }
+
+    /** @param rest whether the cluster may hold keys that the source does not have */
+    void start(boolean rest) throws IOException, InterruptedException {
+        for (SourceNode node : nodes) {
+            followers.add(follower(node, rest));
+        }
+        for (Follower follower : followers) {
+            Thread thread = new Thread(() -> run(follower), "import");
+            thread.setDaemon(true);
+            thread.start();
+            threads.add(thread);
+        }
+    }
+
+    private Follower follower(SourceNode node, boolean rest) throws IOException, InterruptedException {
+        try {
+            return new StreamFollower(context, servers, node, rest);
+        } catch (RefusedByNodeException e) {
+            if (e.isBusy() || !(e.isByCommand("PSYNC") || e.isByCommand("REPLCONF"))) {
+                throw e;
+            }
+            context.report(e.getMessage() + ". So its keys are listed, and its notifications say what changes.");
+            return new NoticeFollower(context, servers, node);
+        }
+    }
+
+    private void run(Follower follower) {
+        try {
+            follower.run();
+        } catch (IOException | RuntimeException e) {
+            failure.compareAndSet(null, e);
+        } catch (OutOfMemoryError e) {
+            failure.compareAndSet(null, RestoreFailure.of(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            HeapGate.leave();
+        }
+    }
+
+    /** Complains when writes to the source may pass by the servers that are followed. */
+    void requireInCharge() throws IOException, InterruptedException {
+        for (Follower follower : followers) {
+            follower.requireInCharge();
+        }
+    }
+
+    List<SourceNode> nodes() {
+        return nodes;
+    }
+
+    /** Complains when one has failed. */
+    void requireAll() throws IOException {
+        servers.requireContinuous();
+        Exception found = failure.get();
+        if (found instanceof IOException io) {
+            throw io;
+        }
+        if (found instanceof RuntimeException bug) {
+            throw bug;
+        }
+    }
+
+    /** Whether all is there that the source held at the beginning. */
+    boolean hasCopied() {
+        return followers.stream().allMatch(Follower::isCopied);
+    }
+
+    void tick() throws IOException, InterruptedException {
+        for (Follower follower : followers) {
+            follower.tick();
+        }
+    }
+
+    void copyAgain(SlotSet slots) {
+        followers.forEach(follower -> follower.copyAgain(slots));
+    }
+
+    Set<SourceKey> staleKeys() {
+        Set<SourceKey> stale = new HashSet<>();
+        followers.forEach(follower -> stale.addAll(follower.staleKeys()));
+        return stale;
+    }
+
+    void hurry(boolean on) {
+        followers.forEach(follower -> follower.hurry(on));
+    }
+
+    long persistentKeys() throws IOException, InterruptedException {
+        long keys = 0;
+        for (Follower follower : followers) {
+            keys += follower.persistentKeys();
+        }
+        return keys;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Asks all servers how far they are now. */
+    Checkpoint checkpoint() throws IOException, InterruptedException {
+        List<Checkpoint> parts = new ArrayList<>();
+        for (Follower follower : followers) {
+            parts.add(follower.checkpoint());
+        }
+        return Checkpoint.ofAll(parts);
+    }
+
+    /** Waits until nobody writes to the cluster any more. */
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        for (Follower follower : followers) {
+            follower.close();
+        }
+        threads.forEach(Thread::interrupt);
+        try {
+            for (Thread thread : threads) {
+                thread.join(END_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.transfer.backup.KeyPattern;
+import io.slotkeeper.transfer.node.KeyText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Which databases and keys of the source are imported. A cluster has only one, so the keys of all but one of them get a prefix: {@code 3=app3:}.
+ */
+public final class Databases {
+    private static final byte[] NONE = {};
+
+    private final Map<Integer, byte[]> prefixes = new TreeMap<>();
+    private final boolean chosen;
+    private final Optional<String> pattern;
+    private final Predicate<byte[]> matcher;
+
+    private Databases(boolean chosen, Optional<String> pattern) {
+        this.chosen = chosen;
+        this.pattern = pattern;
+        this.matcher = pattern.<Predicate<byte[]>>map(glob -> new KeyPattern(glob)::matches)
+                .orElse(name -> true);
+    }
+
+    /**
+     * Reads rules of the form {@code NUMBER} or {@code NUMBER=PREFIX}; without any it is database 0.
+     *
+     * @throws IllegalArgumentException that says what is wrong with them
+     */
+    public static Databases parse(List<String> rules) {
+        Databases databases = new Databases(!rules.isEmpty(), Optional.empty());
+        for (String rule : rules.isEmpty() ? List.of("0") : rules) {
+            String[] parts = rule.strip().split("=", 2);
+            if (!parts[0].matches("[0-9]{1,5}")) {
+                throw new IllegalArgumentException("'" + rule + "' names no database: write 3, or 3=PREFIX");
+            }
+            byte[] prefix = parts.length == 1 ? NONE : parts[1].getBytes(StandardCharsets.UTF_8);
+            if (databases.prefixes.values().stream().anyMatch(other -> Arrays.equals(other, prefix))) {
+                throw new IllegalArgumentException("keys of two databases would get the same names: give database "
+                        + parts[0] + " a prefix of its own, as in " + parts[0] + "=db" + parts[0] + ":");
+            }
+            databases.prefixes.put(Integer.valueOf(parts[0]), prefix);
+        }
+        return databases;
+    }
+
+    /** Returns a copy that selects only keys whose names in the source match a glob pattern. */
+    public Databases matching(String glob) {
+        Databases narrowed = new Databases(chosen, Optional.of(glob));
+        narrowed.prefixes.putAll(prefixes);
+        return narrowed;
+    }
+
+    Optional<String> pattern() {
+        return pattern;
+    }
+
+    /** A marker key in the source belongs to an import into the source, and would replace the marker of this one. */
+    boolean selects(SourceKey key) {
+        return matcher.test(key.name()) && !Arrays.equals(key.name(), ImportMark.KEY);
+    }
+
+    Set<Integer> numbers() {
+        return prefixes.keySet();
+    }
+
+    /**
+     * Whether keys of a database are taken over.
+     *
+     * @throws IOException if nobody has said what is to become of this one
+     */
+    boolean takes(int database) throws IOException {
+        boolean taken = prefixes.containsKey(database);
+        if (!taken && !chosen) {
+            throw new IOException("the source has keys in database " + database
+                    + ", and a cluster has only one. Say which are wanted: --database 0 for that alone, or --database 0"
+                    + " --database " + database + "=PREFIX for both");
+        }
+        return taken;
+    }
+
+    /**
+     * What a key is called in the cluster.
+     *
+     * @throws IOException if a key of another database may have that name
+     */
+    byte[] nameOf(SourceKey key) throws IOException {
+        byte[] name = prefixed(key);
+        if (!canName(key)) {
+            throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database()
+                    + " has a name that keys of database " + databaseOf(name) + " get: choose another prefix");
+        }
+        return name;
+    }
+
+    /** Whether {@link #nameOf} has a name for it. */
+    boolean canName(SourceKey key) {
+        return prefixes.size() == 1 || databaseOf(prefixed(key)) == key.database();
+    }
+
+    private byte[] prefixed(SourceKey key) {
+        byte[] prefix = prefixes.get(key.database());
+        if (prefix.length == 0) {
+            return key.name();
+        }
+        byte[] name = Arrays.copyOf(prefix, prefix.length + key.name().length);
+        System.arraycopy(key.name(), 0, name, prefix.length, key.name().length);
+        return name;
+    }
+
+    /** The key that has this name in the cluster; absent when none can have it. */
+    Optional<SourceKey> keyOf(byte[] name) {
+        int database = databaseOf(name);
+        return database < 0
+                ? Optional.empty()
+                : Optional.of(
+                        new SourceKey(database, Arrays.copyOfRange(name, prefixes.get(database).length, name.length)));
+    }
+
+    /** The longest prefix counts; -1 when there is none. */
+    private int databaseOf(byte[] name) {
+        return prefixes.entrySet().stream()
+                .filter(each -> startsWith(name, each.getValue()))
+                .max(Comparator.comparingInt(each -> each.getValue().length))
+                .map(Map.Entry::getKey)
+                .orElse(-1);
+    }
+
+    private static boolean startsWith(byte[] name, byte[] prefix) {
+        return name.length >= prefix.length && Arrays.equals(name, 0, prefix.length, prefix, 0, prefix.length);
+    }
+}

@@ -1,0 +1,59 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.transfer.backup.LibraryLoader;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Gives every shard the libraries of functions that the source has. */
+final class Functions {
+    private final SourceReader source;
+    private final RestoreTarget target;
+    private final Consumer<String> listener;
+    private Map<String, String> copied = Map.of();
+
+    Functions(SourceReader source, RestoreTarget target, Consumer<String> listener) {
+        this.source = source;
+        this.target = target;
+        this.listener = listener;
+    }
+
+    /** As they are now. Servers before Redis 7 have none; where asking is forbidden, that is told. */
+    void copy() throws IOException, InterruptedException {
+        copy(false);
+    }
+
+    /** Also those that have not changed: a shard may have lost them. */
+    void copyAgain() throws IOException, InterruptedException {
+        copy(true);
+    }
+
+    private void copy(boolean again) throws IOException, InterruptedException {
+        Answer answer = source.ask("FUNCTION", "LIST", "WITHCODE");
+        if (answer.isError()) {
+            if (answer.code().equals("NOPERM")) {
+                listener.accept("Functions are not copied: " + answer.text() + ".");
+            }
+            return;
+        }
+        List<byte[]> codes = new ArrayList<>();
+        for (Answer library : answer.elements()) {
+            List<Answer> fields = library.elements();
+            codes.add(fields.get(fields.size() - 1).bytes());
+        }
+        Map<String, String> present = LibraryLoader.named(codes);
+        if (!present.equals(copied) || (again && !present.isEmpty())) {
+            LibraryLoader loader = new LibraryLoader(target, listener);
+            // First, also those that have changed: no function is taken while another library has one of its name.
+            loader.delete(copied.keySet().stream()
+                    .filter(name -> !copied.get(name).equals(present.get(name)))
+                    .toList());
+            loader.load(codes, true);
+            copied = present;
+        }
+    }
+}

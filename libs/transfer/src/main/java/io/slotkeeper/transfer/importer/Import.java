@@ -1,0 +1,351 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.backup.LossWatch;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One import.
+ *
+ * <pre>
+ * prepare   the source's servers are found; the cluster has to be empty, or to hold what an import has left ({@link Preflight})
+ * copy      all keys of the source are copied; a marker key in the cluster shows that the import is unfinished
+ * follow    changes are applied until the operator requests the cut-over
+ * verify    optional ({@link Verification})
+ * cut over  the source refuses writes, the last changes arrive, the marker is deleted ({@link CutOver})
+ * </pre>
+ *
+ * <p>A primary of the cluster that is replaced, or restarts, may lack the last keys, so its slots are copied again. If the source changes its
+ * primaries or slots, all keys are copied again, but only if it still has all that was imported ({@link SourceHistory}).
+ */
+public final class Import {
+    private static final long TICK_MILLIS = 50;
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The cut-over begins when changes arrive within this time. */
+    private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Within this time a source cluster names the new owner of a slot, or replaces a primary that has restarted empty. */
+    private static final long SUCCESSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final ImportContext context;
+    private final ImportMark mark;
+    private final SourceFinder finder;
+    private final SourceWatch source;
+    private final CutOver cutOver;
+    private final AtomicBoolean wanted = new AtomicBoolean();
+    private Lag lag = new Lag();
+    private SourceServers servers;
+    private Crew crew;
+    private LossWatch watch;
+    private long beatNanos = System.nanoTime();
+    /** Counts the times that keys had to be copied again. Each one invalidates a verification. */
+    private int recopies;
+
+    /**
+     * The result of a cut-over.
+     *
+     * @param keys how many keys and changes were copied
+     * @param pauseMillis how long the source had refused writes when the cluster was complete
+     * @param present how many keys the cluster holds
+     * @param fenced the addresses of the servers that refuse writes now
+     */
+    public record Result(long keys, double pauseMillis, long present, List<String> fenced) {}
+
+    /** Does nothing yet. */
+    public Import(ImportOptions options, RestoreTarget target) {
+        this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
+        this.mark =
+                new ImportMark(target, options.address(), options.databases().pattern());
+        this.finder = new SourceFinder(options);
+        this.source = new SourceWatch(finder);
+        this.cutOver = new CutOver(context, mark);
+    }
+
+    /** Requests the cut-over, which happens as soon as the cluster has caught up. May be called on any thread. */
+    public void cutOver() {
+        wanted.set(true);
+    }
+
+    /**
+     * Compares the source with a cluster that holds keys and has no unfinished import. Changes nothing.
+     *
+     * @return a summary; empty if the cluster is not in that state
+     * @throws CommandFailure if keys differ
+     */
+    public Optional<String> compareOnly() {
+        try {
+            if (context.target().keys() == 0 || mark.exists()) {
+                return Optional.empty();
+            }
+            List<SourceNode> nodes = finder.find();
+            new Preflight(context, mark).requireOtherCluster(nodes);
+            context.report("The cluster already holds keys, so nothing is imported.");
+            SourceServers compared = SourceServers.continuing(List.of(), nodes, context.options());
+            try (Verification verification = new Verification(context, compared, Verification.Progress.NONE)) {
+                verification.run();
+                return Optional.of(verification.summary());
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "Verification failed: " + e.getMessage() + ".", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted.", e);
+        }
+    }
+
+    /**
+     * Runs until the cut-over.
+     *
+     * @throws CommandFailure if it cannot continue; the message describes the state of the cluster
+     */
+    public Result run(ImportPlan plan) {
+        boolean begun = false;
+        boolean done = false;
+        try {
+            Preflight.Start start = new Preflight(context, mark).check(finder.find(), plan);
+            begun = true;
+            mark.track(start.servers());
+            mark.write();
+            try (LossWatch first = new LossWatch(context.target())) {
+                watch = first;
+                start(start.servers(), start.resumed());
+                Result result = followWhoeverServes(plan.verify());
+                done = true;
+                return result;
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, explain(e, begun), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted. Go on with --resume.", e);
+        } finally {
+            end();
+            if (begun && !done) {
+                mark.tryWrite();
+            }
+        }
+    }
+
+    private static String explain(IOException failure, boolean begun) {
+        if (failure instanceof SourceHistory.DivergedException) {
+            return "The import has stopped: " + failure.getMessage()
+                    + ". The cluster may hold the only copy, so its keys"
+                    + " were left as they are. To keep them, delete the key " + ImportMark.NAME
+                    + " and use the cluster."
+                    + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
+        }
+        if (failure instanceof Verification.DifferenceException) {
+            return "No cut-over: " + failure.getMessage()
+                    + ". The source accepts writes. Run again with --resume to copy" + " all keys again.";
+        }
+        return begun
+                ? "The import has ended in the middle: " + failure.getMessage()
+                        + ". The cluster holds a part of the keys. When that is mended, go on with --resume."
+                : "Nothing was imported: " + failure.getMessage() + ".";
+    }
+
+    private void start(SourceServers followed, boolean sweeps) throws IOException, InterruptedException {
+        servers = followed;
+        mark.track(followed);
+        lag = new Lag();
+        crew = new Crew(context, followed);
+        crew.start(sweeps);
+    }
+
+    private void end() {
+        if (crew != null) {
+            try {
+                crew.close();
+            } catch (IOException e) {
+                context.report("The buffer files cannot be closed: " + e.getMessage() + ".");
+            }
+        }
+    }
+
+    /** A server that cannot be followed any more may have a successor, or its slots another owner. */
+    private Result followWhoeverServes(boolean verify) throws IOException, InterruptedException {
+        while (true) {
+            try {
+                return follow(verify);
+            } catch (IOException e) {
+                awaitSuccessors(e);
+            }
+        }
+    }
+
+    private void awaitSuccessors(IOException failure) throws IOException, InterruptedException {
+        if (failure instanceof Verification.DifferenceException || crew.isClosed()) {
+            throw failure;
+        }
+        boolean mayHaveSuccessor = failure instanceof SourceReader.MovedException
+                || (failure instanceof SourceHistory.DivergedException
+                        && crew.nodes().get(0).clustered());
+        long since = System.nanoTime();
+        while (!turnToSuccessors()) {
+            if (!mayHaveSuccessor || System.nanoTime() - since > SUCCESSOR_NANOS) {
+                servers.requireContinuous();
+                throw failure;
+            }
+            mark.write();
+            TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        }
+    }
+
+    private Result follow(boolean verify) throws IOException, InterruptedException {
+        long reported = System.nanoTime();
+        boolean complete = false;
+        while (true) {
+            crew.requireAll();
+            boolean copied = crew.hasCopied();
+            if (copied) {
+                lag.measure(crew);
+            }
+            if (copied && !complete) {
+                mark.write();
+                context.report("All that the source held is here, and changes follow.");
+            }
+            complete = copied;
+            if (wanted.get() && copied && lag.nanos() < CLOSE_NANOS && cutOver.isDue() && isStable()) {
+                Optional<Result> result =
+                        verify ? verifyAndCutOver() : cutOver.attempt(crew, this::isUnchanged, Optional.empty());
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            }
+            beat();
+            if (System.nanoTime() - reported > REPORT_NANOS) {
+                reported = System.nanoTime();
+                context.report(progress(copied));
+            }
+            TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        }
+    }
+
+    private String progress(boolean copied) {
+        String text = context.keys().get() + " keys and changes have come" + (copied ? "; " + lag + "." : ".");
+        int stale = crew.staleKeys().size();
+        boolean waits = wanted.get() && copied && lag.nanos() >= CLOSE_NANOS;
+        return text
+                + (waits ? " The cut-over waits until that is less than half a second." : "")
+                + (stale > 0 ? " Large keys that will be read again by the cut-over: " + stale + "." : "");
+    }
+
+    /** Does the periodic work that is due. */
+    private void beat() throws IOException, InterruptedException {
+        if (System.nanoTime() - beatNanos > SECOND_NANOS) {
+            turnToSuccessors();
+            requireNothingLost();
+            mark.write();
+            crew.tick();
+            beatNanos = System.nanoTime();
+        } else {
+            mark.writeIfAdvanced();
+        }
+    }
+
+    /** @return whether the source has other primaries, or other slots, than those that were followed */
+    private boolean turnToSuccessors() throws IOException, InterruptedException {
+        Optional<List<SourceNode>> others = source.successorsOf(crew.nodes());
+        if (others.isPresent()) {
+            end();
+            recopies++;
+            SourceServers successors = SourceServers.continuing(servers.positions(), others.get(), context.options());
+            context.report("The source has other primaries, or other slots: all is copied again.");
+            start(successors, true);
+        }
+        return others.isPresent();
+    }
+
+    /** @return whether the cluster has all that it was given */
+    private boolean requireNothingLost() throws IOException {
+        SlotSet lost = watch.lost();
+        if (!lost.isEmpty()) {
+            recopies++;
+            context.report("A primary of the cluster is new or gone, or has restarted: the slots " + lost
+                    + " are copied again.");
+            crew.copyAgain(lost);
+        }
+        return lost.isEmpty();
+    }
+
+    private boolean isUnchanged() throws IOException {
+        return requireNothingLost() && source.confirms(crew.nodes());
+    }
+
+    /** Also warms up the checks that are repeated while the source refuses writes. */
+    private boolean isStable() throws IOException, InterruptedException {
+        if (isUnchanged()) {
+            return true;
+        }
+        if (source.isInDoubt()) {
+            // One of the servers may report the reason.
+            crew.requireInCharge();
+            source.requireAnswer();
+        }
+        return false;
+    }
+
+    /** Empty if the cut-over has to be attempted again, with a new verification. */
+    private Optional<Result> verifyAndCutOver() throws IOException, InterruptedException {
+        Supervision supervision = new Supervision();
+        try (Verification verification = new Verification(context, servers, supervision)) {
+            verification.run();
+            supervision.catchUp();
+            Optional<Result> result = cutOver.attempt(crew, this::isUnchanged, Optional.of(verification));
+            result.ifPresent(done -> context.report(verification.summary()));
+            return result;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (CancellationException e) {
+            context.report("The verification will start again, because keys are being copied again.");
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps the import running while its thread verifies. Cancels the verification when keys are copied again. */
+    private final class Supervision implements Verification.Progress {
+        private final int recopiesAtStart = recopies;
+
+        @Override
+        public void keepAlive() {
+            try {
+                crew.requireAll();
+                beat();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new UncheckedIOException(new InterruptedIOException("interrupted"));
+            }
+            if (recopies != recopiesAtStart || !crew.hasCopied()) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public Set<SourceKey> catchUp() throws IOException, InterruptedException {
+            Checkpoint now = crew.checkpoint();
+            for (Checkpoint.State state = now.state(); state != Checkpoint.State.REACHED; state = now.state()) {
+                keepAlive();
+                TimeUnit.MILLISECONDS.sleep(1);
+                now = state == Checkpoint.State.STALE ? crew.checkpoint() : now;
+            }
+            // Keys that a failover of the cluster has lost are no differences.
+            requireNothingLost();
+            keepAlive();
+            return crew.staleKeys();
+        }
+    }
+}

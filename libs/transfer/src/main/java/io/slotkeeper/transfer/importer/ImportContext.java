@@ -1,0 +1,19 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What all threads of an import share.
+ *
+ * @param keys counts the keys and changes that have arrived in the cluster
+ */
+record ImportContext(ImportOptions options, RestoreTarget target, AtomicLong keys, ChangeWatch changes) {
+    Databases databases() {
+        return options.databases();
+    }
+
+    void report(String message) {
+        options.listener().accept(message);
+    }
+}

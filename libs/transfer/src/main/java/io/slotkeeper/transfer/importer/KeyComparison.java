@@ -1,0 +1,223 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.transfer.backup.RestoreFailure;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.importer.ValueComparison.Side;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.ShardNode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Compares keys of one source server with the cluster: type, expiry time and content. Small values with equal {@code DUMP} payloads are equal. All other
+ * values are compared element by element. Used by one thread.
+ */
+final class KeyComparison implements Closeable {
+    /** How many keys {@link #compare} takes at a time. */
+    static final int PAGE = 100;
+
+    private static final long SMALL_BYTES = 64 * 1024;
+    private static final long TTL_TOLERANCE_MILLIS = 1000;
+    /** The RDB version and the checksum. */
+    private static final int PAYLOAD_TRAILER = 10;
+
+    private static final String NO_KEY = "none";
+
+    private final SourceReader source;
+    private final RestoreTarget target;
+    private final Databases databases;
+    private final Map<ShardNode, NodeLink> links = new HashMap<>();
+
+    /** The result for one key. */
+    enum Outcome {
+        SAME(""),
+        /** No difference was found, but not all of the content was compared. */
+        PARTLY_COMPARED(""),
+        MISSING("missing in the cluster"),
+        SURPLUS("not in the source"),
+        TYPE("the type differs"),
+        TTL("the TTL differs"),
+        CONTENT("the content differs");
+
+        private final String text;
+
+        Outcome(String text) {
+            this.text = text;
+        }
+
+        boolean differs() {
+            return !text.isEmpty();
+        }
+
+        String text() {
+            return text;
+        }
+    }
+
+    /** @param bytes of memory; -1 if unknown */
+    private record Facts(String type, long ttlMillis, long expiresAtMillis, long bytes) {
+        boolean isSmall() {
+            return bytes >= 0 && bytes <= SMALL_BYTES;
+        }
+
+        boolean isAboutToExpire() {
+            return ttlMillis >= 0 && ttlMillis <= TTL_TOLERANCE_MILLIS;
+        }
+    }
+
+    KeyComparison(SourceReader source, RestoreTarget target, Databases databases) {
+        this.source = source;
+        this.target = target;
+        this.databases = databases;
+    }
+
+    SourceReader source() {
+        return source;
+    }
+
+    /**
+     * Compares keys of one database, and retries while either side is unavailable.
+     *
+     * @param quick compare large values only by their length
+     */
+    Map<SourceKey, Outcome> compare(List<SourceKey> keys, boolean quick, Runnable keepAlive) throws IOException {
+        return target.patiently(() -> {
+            try {
+                return compareOnce(keys, quick, keepAlive);
+            } catch (IOException e) {
+                close();
+                keepAlive.run();
+                throw e;
+            }
+        });
+    }
+
+    private Map<SourceKey, Outcome> compareOnce(List<SourceKey> keys, boolean quick, Runnable keepAlive)
+            throws IOException {
+        List<Side> ours = new ArrayList<>();
+        List<Side> theirs = new ArrayList<>();
+        for (SourceKey key : keys) {
+            byte[] name = databases.nameOf(key);
+            ours.add(new Side(source.link(key.database()), key.name()));
+            theirs.add(new Side(link(target.owner(KeySlot.of(name))), name));
+        }
+        List<Facts> atSource = facts(ours);
+        List<Facts> atTarget = facts(theirs);
+        List<Integer> small = IntStream.range(0, keys.size())
+                .filter(i -> atSource.get(i).isSmall() && atTarget.get(i).isSmall())
+                .boxed()
+                .toList();
+        Set<Integer> samePayload = samePayloads(small, ours, theirs);
+        Map<SourceKey, Outcome> outcomes = new LinkedHashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            Facts facts = atSource.get(i);
+            Optional<Outcome> outcome = byFacts(facts, atTarget.get(i));
+            if (outcome.isEmpty() && !samePayload.contains(i)) {
+                ValueComparison values = new ValueComparison(ours.get(i), theirs.get(i), keepAlive);
+                outcome = Optional.of(byContent(values, facts.type(), quick && !facts.isSmall()));
+            }
+            outcomes.put(keys.get(i), outcome.orElse(Outcome.SAME));
+        }
+        return outcomes;
+    }
+
+    private NodeLink link(ShardNode node) throws IOException {
+        NodeLink link = links.get(node);
+        if (link == null) {
+            link = NodeLink.open(node, target.access());
+            links.put(node, link);
+        }
+        return link;
+    }
+
+    private static List<Facts> facts(List<Side> keys) throws IOException {
+        for (Side key : keys) {
+            key.link().send(RespWriter.bytes("TIME"));
+            key.send("PTTL", List.of());
+            key.send("TYPE", List.of());
+            key.send("MEMORY USAGE", List.of());
+        }
+        List<Facts> facts = new ArrayList<>();
+        for (Side key : keys) {
+            Answer time = key.read();
+            long ttl = key.read().integer();
+            Answer type = key.read();
+            if (time.isError() || type.isError()) {
+                throw new RestoreFailure(key.link().node() + " refuses TIME or TYPE, which --verify needs");
+            }
+            // The size is optional: the user may lack the right to ask.
+            long bytes = key.link().read().integer();
+            facts.add(new Facts(type.text(), ttl, ttl < 0 ? 0 : KeyReader.millis(time) + ttl, bytes));
+        }
+        return facts;
+    }
+
+    private static Set<Integer> samePayloads(List<Integer> indexes, List<Side> ours, List<Side> theirs)
+            throws IOException {
+        for (int i : indexes) {
+            ours.get(i).send("DUMP", List.of());
+            theirs.get(i).send("DUMP", List.of());
+        }
+        Set<Integer> same = new HashSet<>();
+        for (int i : indexes) {
+            Answer one = ours.get(i).read();
+            byte[] other = theirs.get(i).read().bytes();
+            int end = other.length - PAYLOAD_TRAILER;
+            if (!one.isError()
+                    && end > 0
+                    && one.bytes().length == other.length
+                    && Arrays.equals(one.bytes(), 0, end, other, 0, end)) {
+                same.add(i);
+            }
+        }
+        return same;
+    }
+
+    /** Empty if the content decides. */
+    private static Optional<Outcome> byFacts(Facts ours, Facts theirs) {
+        if (theirs.type().equals(NO_KEY)) {
+            return Optional.of(ours.type().equals(NO_KEY) || ours.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);
+        }
+        if (ours.type().equals(NO_KEY)) {
+            return Optional.of(theirs.isAboutToExpire() ? Outcome.SAME : Outcome.SURPLUS);
+        }
+        if (!ours.type().equals(theirs.type())) {
+            return Optional.of(Outcome.TYPE);
+        }
+        return Math.abs(ours.expiresAtMillis() - theirs.expiresAtMillis()) > TTL_TOLERANCE_MILLIS
+                ? Optional.of(Outcome.TTL)
+                : Optional.empty();
+    }
+
+    private static Outcome byContent(ValueComparison values, String type, boolean lengthOnly) throws IOException {
+        if (!ValueComparison.supports(type)) {
+            // Equal values of a module may have different payloads.
+            return Outcome.PARTLY_COMPARED;
+        }
+        if (lengthOnly) {
+            return values.hasSameLength(type) ? Outcome.PARTLY_COMPARED : Outcome.CONTENT;
+        }
+        return values.hasSameContent(type) ? Outcome.SAME : Outcome.CONTENT;
+    }
+
+    /** Closes all connections; the next comparison opens new ones. */
+    @Override
+    public void close() {
+        source.close();
+        links.values().forEach(NodeLink::close);
+        links.clear();
+    }
+}

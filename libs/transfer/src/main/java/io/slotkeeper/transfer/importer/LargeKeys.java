@@ -1,0 +1,137 @@
+package io.slotkeeper.transfer.importer;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Keys that are too large to be read again after every change. For each one it is known at which replication offset the cluster's copy was taken, and
+ * later commands are replayed on that copy.
+ *
+ * <p>A key whose changes cannot be replayed becomes stale. It is read again only so often that this takes about 1 % of the source's time, and once more
+ * during the cut-over. Used by one thread, except for {@link #hurry}.
+ */
+final class LargeKeys {
+    private static final int LARGE = 64 * 1024;
+    private static final int PAUSE_PER_COST = 100;
+    private static final int MOST_PINNED = 10_000;
+
+    private final Map<SourceKey, Copy> copies = new HashMap<>();
+    private final Set<SourceKey> stale = new LinkedHashSet<>();
+    private final Set<SourceKey> pinned = new HashSet<>();
+    private volatile boolean hurried;
+
+    /** How a command of the stream relates to the cluster's copy of its key. */
+    enum Relation {
+        /** The copy already contains it. */
+        CONTAINED,
+        /** It can be replayed on the copy. */
+        NEXT,
+        /** The key has to be read again. */
+        UNKNOWN
+    }
+
+    /** The copy was taken somewhere between two offsets, which are nearly always the same. */
+    private static final class Copy {
+        private long from;
+        private long to;
+        private boolean expires;
+        private long dueNanos;
+    }
+
+    /** The key is being replaced in the cluster by its value at this offset. */
+    void onCopy(SourceKey key, long bytes, boolean expires, long offset, long costNanos) {
+        if (bytes < LARGE && copies.isEmpty() && pinned.isEmpty()) {
+            return;
+        }
+        stale.remove(key);
+        if (bytes < LARGE && !pinned.contains(key)) {
+            copies.remove(key);
+            return;
+        }
+        Copy copy = new Copy();
+        copy.from = offset;
+        copy.to = offset;
+        copy.expires = expires;
+        copy.dueNanos = System.nanoTime() + PAUSE_PER_COST * costNanos;
+        copies.put(key, copy);
+    }
+
+    /** The latest copy may also contain writes up to this offset. */
+    void mayContain(SourceKey key, long offset) {
+        Copy copy = copies.get(key);
+        if (copy != null) {
+            copy.to = offset;
+        }
+    }
+
+    boolean contains(SourceKey key) {
+        return copies.containsKey(key);
+    }
+
+    /** @param position the offset at the end of the command */
+    Relation relation(SourceKey key, long position) {
+        Copy copy = copies.get(key);
+        if (copy != null && position <= copy.from) {
+            return Relation.CONTAINED;
+        }
+        return copy == null || position <= copy.to || stale.contains(key) ? Relation.UNKNOWN : Relation.NEXT;
+    }
+
+    /** Whether the copy has a TTL. */
+    boolean expires(SourceKey key) {
+        return copies.get(key).expires;
+    }
+
+    void setExpires(SourceKey key, boolean expires) {
+        copies.get(key).expires = expires;
+    }
+
+    /** Tracks a small key too, from its next copy on: a large list receives elements from it. */
+    void pin(SourceKey key) {
+        if (pinned.size() < MOST_PINNED) {
+            pinned.add(key);
+        }
+    }
+
+    /** Marks a key as stale. Returns false if it is not tracked here, so that the caller has to read it again. */
+    boolean invalidate(SourceKey key) {
+        boolean tracked = contains(key);
+        if (tracked) {
+            stale.add(key);
+        }
+        return tracked;
+    }
+
+    boolean isStale(SourceKey key) {
+        return stale.contains(key);
+    }
+
+    /** Returns a snapshot. */
+    Set<SourceKey> stale() {
+        return Set.copyOf(stale);
+    }
+
+    /** The stale keys that may be read now. */
+    List<SourceKey> due() {
+        long now = System.nanoTime();
+        return stale.stream()
+                .filter(key -> hurried || now - copies.get(key).dueNanos >= 0)
+                .toList();
+    }
+
+    /** While this is set, all stale keys are due. */
+    void hurry(boolean on) {
+        hurried = on;
+    }
+
+    /** All keys are about to be copied again. */
+    void clear() {
+        copies.clear();
+        stale.clear();
+        pinned.clear();
+    }
+}

@@ -1,0 +1,113 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.ShardNode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A connection on which a server names the keys that change. Modules need not send keyspace notifications, so a server that has some is also asked
+ * to track all keys. One thread reads, and one at a time sends.
+ */
+final class NoticeChannel implements Closeable {
+    private static final String BEFORE_DATABASE = "__keyspace@";
+    private static final String BEFORE_KEY = "__:";
+
+    /** Valkey 9.1 lists its own scripting among them. */
+    private static final Pattern MODULE = Pattern.compile("module:name=(?!lua,)");
+
+    private final NodeLink link;
+    private final boolean tracks;
+
+    interface Listener {
+        void changed(SourceKey key);
+
+        /** Tracking names no database. */
+        void changedSomewhere(byte[] name);
+
+        /** See {@link NoticeChannel#sendMark}. */
+        void passed(long mark);
+    }
+
+    private NoticeChannel(NodeLink link, boolean tracks) {
+        this.link = link;
+        this.tracks = tracks;
+    }
+
+    static NoticeChannel open(ShardNode node, NodeAccess access) throws IOException {
+        NodeLink link = NodeLink.open(node, access);
+        try {
+            boolean tracks = hasModules(link) && beginTracking(link);
+            link.require("PSUBSCRIBE", BEFORE_DATABASE + "*" + BEFORE_KEY + "*");
+            if (tracks) {
+                // Its answer comes among the notices, and names no key.
+                link.send(RespWriter.bytes("SUBSCRIBE"), RespWriter.bytes("__redis__:invalidate"));
+                link.flush();
+            }
+            return new NoticeChannel(link, tracks);
+        } catch (IOException e) {
+            link.close();
+            throw e;
+        }
+    }
+
+    private static boolean hasModules(NodeLink link) throws IOException {
+        return MODULE.matcher(link.ask("INFO", "modules").text()).find();
+    }
+
+    private static boolean beginTracking(NodeLink link) throws IOException {
+        long self = link.ask("CLIENT", "ID").integer();
+        return self >= 0
+                && !link.ask("CLIENT", "TRACKING", "ON", "BCAST", "REDIRECT", Long.toString(self))
+                        .isError();
+    }
+
+    /** Whether it also names what modules change without a notification. */
+    boolean tracks() {
+        return tracks;
+    }
+
+    /** Waits for one message. */
+    void read(Listener listener) throws IOException {
+        List<Answer> words = link.read().elements();
+        switch (words.isEmpty() ? "" : words.get(0).text()) {
+            case "pmessage" -> listener.changed(keyOf(words.get(2).bytes()));
+            case "message" -> words.get(2).elements().forEach(name -> listener.changedSomewhere(name.bytes()));
+            case "pong" -> listener.passed(words.get(1).integer());
+            default -> {
+                // The answer to SUBSCRIBE.
+            }
+        }
+    }
+
+    private static SourceKey keyOf(byte[] channel) {
+        int at = BEFORE_DATABASE.length();
+        int database = 0;
+        while (channel[at] != '_') {
+            database = 10 * database + channel[at++] - '0';
+        }
+        return new SourceKey(database, Arrays.copyOfRange(channel, at + BEFORE_KEY.length(), channel.length));
+    }
+
+    /** It comes back behind the notices of all writes that the server has answered: tracked keys are named at the end of a turn of its event loop. */
+    void sendMark(long mark) {
+        try {
+            link.send(RespWriter.bytes("PING"), RespWriter.bytes(Long.toString(mark)));
+            link.flush();
+        } catch (IOException e) {
+            // Whoever reads from it says so.
+            link.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

@@ -1,0 +1,56 @@
+package io.slotkeeper.transfer.importer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A command of the source that is replayed in the cluster.
+ *
+ * @param keyIndex where the key's name stands in the command
+ * @param tracked whether {@link LargeKeys} relies on it, so that it must be sent even if the key is read again afterwards
+ * @param expires whether the key must have a TTL afterwards; if it has none, it has expired in the cluster before the command arrived
+ * @param push for a pop: the command that adds the popped element to another list, without that element
+ */
+record Replay(
+        SourceKey key, List<byte[]> command, int keyIndex, boolean tracked, boolean expires, Optional<Replay> push) {
+    /** The command's name in capitals. */
+    String name() {
+        return nameOf(command);
+    }
+
+    static String nameOf(List<byte[]> command) {
+        return new String(command.get(0), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+    }
+
+    long bytes() {
+        return bytesOf(command);
+    }
+
+    static long bytesOf(List<byte[]> command) {
+        long bytes = 0;
+        for (byte[] word : command) {
+            bytes += word.length;
+        }
+        return bytes;
+    }
+
+    /** The words, with the name that the key has in the cluster. */
+    byte[][] renamed(byte[] name) {
+        byte[][] words = command.toArray(new byte[0][]);
+        words[keyIndex] = name;
+        return words;
+    }
+
+    Replay withArgument(byte[] argument) {
+        List<byte[]> longer = new ArrayList<>(command);
+        longer.add(argument);
+        return new Replay(key, longer, keyIndex, tracked, expires, push);
+    }
+
+    Replay followedBy(Replay next) {
+        return new Replay(key, command, keyIndex, tracked, expires, Optional.of(next));
+    }
+}

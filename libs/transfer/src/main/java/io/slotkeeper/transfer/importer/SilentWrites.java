@@ -1,0 +1,38 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.resp.Answer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Commands that change keys without a keyspace notification. Only {@code INFO commandstats} shows that one has run. Used by one thread. */
+final class SilentWrites {
+    private final Pattern counts;
+    private Optional<Map<String, String>> calls = Optional.empty();
+
+    private SilentWrites(String names) {
+        this.counts = Pattern.compile("cmdstat_(" + names + "):calls=([1-9][0-9]*)", Pattern.CASE_INSENSITIVE);
+    }
+
+    static SilentWrites ofDatabases() {
+        return new SilentWrites("flushall|flushdb|swapdb");
+    }
+
+    /** Of the modules that come with Redis 8: vector sets, and the probabilistic types. */
+    static SilentWrites ofModules() {
+        return new SilentWrites(
+                "vadd|vrem|vsetattr|(?:bf|cf|cms|topk|tdigest)\\."
+                        + "(?:add|addnx|create|del|incrby|initbydim|initbyprob|insert|insertnx|loadchunk|madd|merge|reserve|reset)");
+    }
+
+    /** Takes the server's counts in; returns whether they differ from the last ones. */
+    boolean update(Answer commandStats) {
+        Map<String, String> now = counts.matcher(commandStats.text())
+                .results()
+                .collect(Collectors.toMap(count -> count.group(1), count -> count.group(2), String::concat));
+        boolean changed = calls.filter(before -> !before.equals(now)).isPresent();
+        calls = Optional.of(now);
+        return changed;
+    }
+}

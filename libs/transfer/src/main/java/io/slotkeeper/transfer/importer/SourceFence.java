@@ -1,0 +1,265 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.ShardNode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the source refuse writes by requiring more replicas than it has. The former settings are read first, so that a later run can restore them.
+ *
+ * <p>If Slotkeeper manages the source, its leader would lift the usual value as one of its own fences. Such a source gets {@link FenceValue#CUT_OVER}
+ * instead, and so do its replicas, which keeps it fenced after a switchover or failover.
+ */
+final class SourceFence implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceFence.class);
+    private static final String REPLICAS = "min-replicas-to-write";
+    private static final String LAG = "min-replicas-max-lag";
+    private static final String MORE_THAN_ANYBODY_HAS = "255";
+    private static final Pattern REPLICA = Pattern.compile("(?m)^slave[0-9]+:ip=([^,]+),port=([1-9][0-9]{0,4}),");
+    /** An agent reads the settings about once a second. If it or its leader undoes the fence, that happens within this time. */
+    private static final long MANAGED_WATCH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long POLL_MILLIS = 50;
+
+    private final NodeAccess access;
+    private final Map<ShardNode, String> before = new LinkedHashMap<>();
+    private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private final Set<ShardNode> managed = new HashSet<>();
+    private final List<ShardNode> primaries = new ArrayList<>();
+    private State state = State.OPEN;
+
+    private enum State {
+        OPEN,
+        SHUT,
+        KEPT
+    }
+
+    private SourceFence(NodeAccess access) {
+        this.access = access;
+    }
+
+    /** Fails unless every server lets the import change its settings. Changes none. */
+    static void requirePossible(List<SourceNode> nodes, NodeAccess access) throws IOException {
+        for (SourceNode node : nodes) {
+            try (NodeLink link = NodeLink.open(node.address(), access)) {
+                String lag = link.ask("CONFIG", "GET", LAG).setting();
+                if (lag.isEmpty() || link.ask("CONFIG", "SET", LAG, lag).isError()) {
+                    throw impossible(node.address());
+                }
+            }
+        }
+    }
+
+    private static IOException impossible(ShardNode node) {
+        return new IOException(node + " refuses CONFIG, so the cut-over cannot make it refuse writes. Add"
+                + " --writers-stopped, and stop all of its writers yourself before you confirm the cut-over");
+    }
+
+    /**
+     * Reads the current settings.
+     *
+     * @param listener receives a warning for each replica that cannot be fenced
+     * @throws IOException if a primary cannot be fenced
+     */
+    static SourceFence around(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener) throws IOException {
+        SourceFence fence = new SourceFence(access);
+        try {
+            for (SourceNode node : nodes) {
+                if (node.clustered() && fence.isManaged(node.address())) {
+                    fence.managed.add(node.address());
+                    fence.addReplicasOf(node.address(), listener);
+                }
+                fence.add(node.address());
+                fence.primaries.add(node.address());
+            }
+            return fence;
+        } catch (IOException e) {
+            fence.close();
+            throw e;
+        }
+    }
+
+    /** Slotkeeper turns the server's own failover off on every node that it manages. */
+    private boolean isManaged(ShardNode node) throws IOException {
+        return link(node)
+                .ask("CONFIG", "GET", "cluster-replica-no-failover")
+                .setting()
+                .equals("yes");
+    }
+
+    private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
+        Answer replication = link(primary).require("INFO", "replication");
+        Matcher found = REPLICA.matcher(replication.text());
+        while (found.find()) {
+            ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
+            try {
+                // Seen from this host, the address may belong to another server.
+                String history = link(replica).require("INFO", "replication").info("master_replid");
+                if (!history.equals(replication.info("master_replid"))) {
+                    throw new IOException("the server at that address does not replicate " + primary);
+                }
+                add(replica);
+                managed.add(replica);
+            } catch (IOException e) {
+                listener.accept("Replica " + replica + " cannot be fenced (" + e.getMessage()
+                        + "). It will accept writes if it is promoted.");
+            }
+        }
+    }
+
+    private void add(ShardNode node) throws IOException {
+        NodeLink link = link(node);
+        String present = link.ask("CONFIG", "GET", REPLICAS).setting();
+        if (present.isEmpty()) {
+            throw impossible(node);
+        }
+        if (link.ask("CONFIG", "GET", LAG).setting().equals("0")) {
+            // That value disables the other setting.
+            link.require("CONFIG", "SET", LAG, "10");
+        }
+        before.put(node, present);
+    }
+
+    /** As it was noted by {@link #notes}. */
+    static SourceFence of(Map<String, String> notes, NodeAccess access) {
+        SourceFence fence = new SourceFence(access);
+        notes.forEach((address, value) -> {
+            int colon = address.lastIndexOf(':');
+            fence.before.put(
+                    new ShardNode("", address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
+                    value);
+        });
+        return fence;
+    }
+
+    /** What the servers had before, by their addresses. */
+    Map<String, String> notes() {
+        Map<String, String> notes = new LinkedHashMap<>();
+        before.forEach((node, value) -> notes.put(node.toString(), value));
+        return notes;
+    }
+
+    /** From its end on they accept no write: for so long, whatever the caller waits for meanwhile, unless it is {@linkplain #keep kept}. */
+    synchronized void shutFor(long nanos) throws IOException {
+        state = State.SHUT;
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
+        for (ShardNode node : before.keySet()) {
+            set(node, managed.contains(node) ? Integer.toString(FenceValue.CUT_OVER) : MORE_THAN_ANYBODY_HAS);
+        }
+    }
+
+    private synchronized void expire() {
+        try {
+            if (isShut()) {
+                lift();
+            }
+        } catch (IOException e) {
+            // The caller finds that it is over, and lifts it once more.
+            LOG.debug("The source may still refuse writes", e);
+        }
+    }
+
+    /** Whether its time still runs. */
+    synchronized boolean isShut() {
+        return state == State.SHUT;
+    }
+
+    /** For good. Returns false if it is too late for that. */
+    synchronized boolean keep() {
+        if (isShut()) {
+            state = State.KEPT;
+        }
+        return state == State.KEPT;
+    }
+
+    /**
+     * Checks that the primaries refuse writes, by the rule that they apply themselves. Watches a managed source for a few seconds.
+     *
+     * @throws IOException if one accepts writes
+     */
+    void requireRefusal() throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            for (ShardNode node : primaries) {
+                requireRefusal(node);
+            }
+            if (managed.isEmpty() || System.nanoTime() - begun > MANAGED_WATCH_NANOS) {
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    private synchronized void requireRefusal(ShardNode node) throws IOException {
+        NodeLink link = link(node);
+        String setting = link.require("CONFIG", "GET", REPLICAS).setting();
+        long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
+        if (managed.contains(node) && FenceValue.isFence(setting)) {
+            required = FenceValue.requiredReplicas(setting);
+        }
+        long replicas = link.require("INFO", "replication").number("min_slaves_good_slaves");
+        if (required < FenceValue.CUT_OVER
+                || replicas >= required
+                || link.require("CONFIG", "GET", LAG).setting().equals("0")) {
+            throw new IOException(node + " accepts writes again, because something has reset its " + REPLICAS
+                    + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
+                    + ". Prevent that, or stop all writers and add --writers-stopped");
+        }
+    }
+
+    /**
+     * They accept writes again.
+     *
+     * @throws IOException if one cannot be told; the others have been
+     */
+    synchronized void lift() throws IOException {
+        state = State.OPEN;
+        List<IOException> failures = new ArrayList<>();
+        for (Map.Entry<ShardNode, String> node : before.entrySet()) {
+            try {
+                set(node.getKey(), node.getValue());
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+
+    private void set(ShardNode node, String replicas) throws IOException {
+        link(node).require("CONFIG", "SET", REPLICAS, replicas);
+    }
+
+    private NodeLink link(ShardNode node) throws IOException {
+        NodeLink link = links.get(node);
+        if (link == null) {
+            link = NodeLink.open(node, access);
+            links.put(node, link);
+        }
+        return link;
+    }
+
+    @Override
+    public synchronized void close() {
+        links.values().forEach(NodeLink::close);
+    }
+}

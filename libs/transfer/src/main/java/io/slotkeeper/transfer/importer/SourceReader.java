@@ -1,0 +1,198 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.transfer.node.HalfMovedSlots;
+import io.slotkeeper.transfer.node.KeyText;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.RefusedByNodeException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The connections to one server of the source. One that breaks is opened again, if the server still has its data. Used by one thread. */
+final class SourceReader implements Closeable {
+    private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
+    private static final int EXISTENCES = 1000;
+    private static final long PAUSE_MILLIS = 200;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final SourceNode node;
+    private final NodeAccess access;
+    private final SourceHistory history;
+    private final Databases databases;
+    private final Map<Integer, NodeLink> links = new HashMap<>();
+
+    /** A request that can be repeated. */
+    interface Question<T> {
+        T ask() throws IOException;
+    }
+
+    SourceReader(SourceNode node, NodeAccess access, SourceHistory history, Databases databases) {
+        this.node = node;
+        this.access = access;
+        this.history = history;
+        this.databases = databases;
+    }
+
+    SourceHistory history() {
+        return history;
+    }
+
+    /** Whether a key is imported from this server. */
+    boolean owns(SourceKey key) {
+        return (!node.clustered() || node.slots().contains(KeySlot.of(key.name()))) && databases.selects(key);
+    }
+
+    static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer) throws IOException {
+        if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
+            throw new MovedException("the key '" + KeyText.of(key.name())
+                    + "' has moved from " + link.node()
+                    + " to another server of the source: let its slots stay where they are during the import");
+        }
+        if (answer.isError()) {
+            throw new RefusedByNodeException(link.node(), command, answer);
+        }
+    }
+
+    /** Lists all keys of a database, some at a time. */
+    void scan(int database, KeyPages pages) throws IOException, InterruptedException {
+        String cursor = "0";
+        do {
+            String from = cursor;
+            List<Answer> page = patiently(() -> link(database)
+                    .require("SCAN", from, "COUNT", Integer.toString(EXISTENCES))
+                    .elements());
+            pages.take(page.get(1).elements().stream()
+                    .map(name -> new SourceKey(database, name.bytes()))
+                    .toList());
+            cursor = page.get(0).text();
+        } while (!cursor.equals("0"));
+    }
+
+    /** Takes in some keys. */
+    interface KeyPages {
+        void take(List<SourceKey> keys) throws IOException, InterruptedException;
+    }
+
+    /** Those of the keys that this server would have, and has not. */
+    List<SourceKey> absent(Collection<SourceKey> keys) throws IOException, InterruptedException {
+        List<SourceKey> own = keys.stream().filter(this::owns).toList();
+        return patiently(() -> {
+            for (SourceKey key : own) {
+                link(key.database()).send(EXISTS, key.name());
+            }
+            List<SourceKey> absent = new ArrayList<>();
+            for (SourceKey key : own) {
+                NodeLink link = link(key.database());
+                Answer count = link.read();
+                requireAnswered(link, "EXISTS", key, count);
+                if (count.integer() == 0) {
+                    absent.add(key);
+                }
+            }
+            return absent;
+        });
+    }
+
+    /** Complains unless all writes to its keys happen at this very server. */
+    void requireInCharge() throws IOException, InterruptedException {
+        Answer replication = ask("INFO", "replication");
+        if (replication.info("role").equals("slave")) {
+            throw new IOException(node.address() + " has become a replica: name its primary, "
+                    + replication.info("master_host") + ":" + replication.info("master_port"));
+        }
+        if (node.clustered()) {
+            HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));
+        }
+    }
+
+    /** Asks the server something over the connection for database 0. */
+    Answer ask(String... words) throws IOException, InterruptedException {
+        return patiently(() -> link(0).ask(words));
+    }
+
+    /** The same for binary words. */
+    Answer ask(List<byte[]> words) throws IOException, InterruptedException {
+        return patiently(() -> {
+            NodeLink link = link(0);
+            link.send(words.toArray(new byte[0][]));
+            Answer answer = link.read();
+            if (answer.code().equals("BUSY") || answer.code().equals("LOADING")) {
+                throw new RefusedByNodeException(link.node(), "a request", answer);
+            }
+            return answer;
+        });
+    }
+
+    /** How many keys without a TTL the imported databases hold. */
+    long persistentKeys() throws IOException, InterruptedException {
+        return KeyCounts.persistent(ask("INFO", "keyspace"), databases.numbers());
+    }
+
+    /** The same as {@link #ask(String...)} without patience; empty when it does not answer now. */
+    Optional<Answer> askOnce(String... words) {
+        try {
+            return Optional.of(link(0).ask(words));
+        } catch (IOException e) {
+            close();
+            return Optional.empty();
+        }
+    }
+
+    /** Only to be used within {@link #patiently}, or followed by {@link #close} after a failure. */
+    NodeLink link(int database) throws IOException {
+        NodeLink link = links.get(database);
+        if (link == null) {
+            link = history.connect(node.address(), access);
+            links.put(database, link);
+            if (database > 0) {
+                link.require("SELECT", Integer.toString(database));
+            }
+        }
+        return link;
+    }
+
+    /** Asks again when the server, or the way to it, fails for a moment. */
+    <T> T patiently(Question<T> question) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        while (true) {
+            try {
+                return question.ask();
+            } catch (MovedException | SourceHistory.DivergedException e) {
+                throw e;
+            } catch (IOException e) {
+                close();
+                boolean forGood = e instanceof RefusedByNodeException refused && refused.isForGood();
+                if (forGood || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                // The source may answer again by then.
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+        }
+    }
+
+    /** Another server has the key now. */
+    static final class MovedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        MovedException(String message) {
+            super(message);
+        }
+    }
+
+    @Override
+    public void close() {
+        links.values().forEach(NodeLink::close);
+        links.clear();
+    }
+}

@@ -1,0 +1,39 @@
+package io.slotkeeper.transfer.importer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
+/** A command of the replication stream. Nobody changes its words. */
+final class StreamCommand {
+    private final List<byte[]> words;
+    private final long position;
+
+    /** @param position the offset behind it */
+    StreamCommand(List<byte[]> words, long position) {
+        this.words = words;
+        this.position = position;
+    }
+
+    List<byte[]> words() {
+        return words;
+    }
+
+    long position() {
+        return position;
+    }
+
+    int length() {
+        return words.size();
+    }
+
+    /** In capitals. */
+    String name() {
+        return text(0);
+    }
+
+    /** A word in capitals. */
+    String text(int index) {
+        return new String(words.get(index), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+    }
+}

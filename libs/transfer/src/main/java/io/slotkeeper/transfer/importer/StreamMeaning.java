@@ -1,0 +1,167 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.resp.KeyCommands;
+import io.slotkeeper.resp.RespWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What a command of the replication stream does.
+ *
+ * <pre>
+ * DEL, UNLINK, MSET, SET with a fixed time   defines the whole value
+ * LMOVE, RPOPLPUSH, SMOVE                    removes an element from one key and adds it to another
+ * others with one key                        changes the value
+ * any other                                  touches the keys that the source names for it; if it names none, every word may be a key
+ * without words, or FLUSHALL and the like    touches all keys
+ * a script                                   may change any key: the import fails
+ * </pre>
+ */
+final class StreamMeaning {
+    private static final byte[] SET = RespWriter.bytes("SET");
+    private static final byte[] UNLINK = RespWriter.bytes("UNLINK");
+    private static final byte[] SREM = RespWriter.bytes("SREM");
+    private static final byte[] SADD = RespWriter.bytes("SADD");
+
+    private static final Set<String> HARMLESS =
+            Set.of("PING", "MULTI", "EXEC", "REPLCONF", "PUBLISH", "SPUBLISH", "SCRIPT", "ACL", "CONFIG");
+    private static final Set<String> WHOLE_DATA_SET = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
+    private static final Set<String> HOW = Set.of("ASYNC", "SYNC");
+    private static final Set<String> FIXED_TIME = Set.of("PXAT", "EXAT");
+    /** Their second key is in another database. */
+    private static final Set<String> ACROSS = Set.of("MOVE", "COPY");
+    /** They have one key, but a replay could give another result: they set a relative TTL, depend on the server version, or read undeclared keys. */
+    private static final Set<String> NOT_REPLAYABLE = Set.of(
+            "EXPIRE",
+            "PEXPIRE",
+            "GETEX",
+            "GETSET",
+            "SET",
+            "SETEX",
+            "PSETEX",
+            "RESTORE",
+            "RESTORE-ASKING",
+            "MOVE",
+            "MSETNX",
+            "CMS.MERGE");
+
+    private StreamMeaning() {}
+
+    /** Receives the effects of a command, in order. */
+    interface Listener {
+        /** The following commands are for this database. */
+        void selected(int database);
+
+        /** The command gives the key its whole value, whatever that was before. The key is its first argument. */
+        void defined(List<byte[]> command) throws IOException;
+
+        /** The command changes the value of the key at this index. */
+        void changed(List<byte[]> command, int keyIndex) throws IOException;
+
+        /** An element moves from an end of one list to an end of another. */
+        void moved(byte[] from, boolean fromLeft, byte[] to, boolean toLeft) throws IOException;
+
+        /**
+         * A word may be a key that has changed.
+         *
+         * @param everywhere in all databases
+         */
+        void touched(byte[] word, boolean everywhere) throws IOException;
+
+        /** All keys may have changed. */
+        void allTouched();
+
+        /** The function libraries may have changed. */
+        void functionsTouched();
+
+        /** Whether it would be expensive to read this key without need. */
+        boolean isLarge(byte[] word);
+    }
+
+    /** Returns whether the command changes any data. */
+    static boolean interpret(StreamCommand command, CommandKeys keys, Listener listener)
+            throws IOException, InterruptedException {
+        String name = command.name();
+        List<byte[]> words = command.words();
+        if (HARMLESS.contains(name)) {
+            return false;
+        }
+        if (KeyCommands.runsScript(name)) {
+            throw new IOException(
+                    "the source replicates scripts in place of their writes, so it does not say which keys they change."
+                            + " Tell it `CONFIG SET lua-replicate-commands yes`, or stop whoever runs them");
+        }
+        switch (name) {
+            case "SELECT" -> listener.selected(Integer.parseInt(command.text(1)));
+            case "FUNCTION" -> listener.functionsTouched();
+            case "DEL", "UNLINK" -> {
+                for (byte[] key : words.subList(1, words.size())) {
+                    listener.defined(List.of(UNLINK, key));
+                }
+            }
+            case "MSET" -> {
+                for (int i = 1; i + 1 < words.size(); i += 2) {
+                    listener.defined(List.of(SET, words.get(i), words.get(i + 1)));
+                }
+            }
+            case "XGROUP" -> listener.changed(words, 2);
+            case "RPOPLPUSH" -> listener.moved(words.get(1), false, words.get(2), true);
+            case "LMOVE" -> listener.moved(words.get(1), isLeft(command, 3), words.get(2), isLeft(command, 4));
+            case "SMOVE" -> {
+                listener.changed(List.of(SREM, words.get(1), words.get(3)), 1);
+                listener.changed(List.of(SADD, words.get(2), words.get(3)), 1);
+            }
+            default -> write(name, command, keys, listener);
+        }
+        return !name.equals("SELECT");
+    }
+
+    private static boolean isLeft(StreamCommand command, int index) {
+        return command.text(index).equals("LEFT");
+    }
+
+    private static void write(String name, StreamCommand command, CommandKeys keys, Listener listener)
+            throws IOException, InterruptedException {
+        if (isWholeValue(name, command)) {
+            listener.defined(command.words());
+            return;
+        }
+        List<Integer> indexes = keys.indexes(command);
+        if (WHOLE_DATA_SET.contains(name) || (indexes.isEmpty() && isFlush(name, command))) {
+            listener.allTouched();
+        } else if (indexes.size() == 1 && !NOT_REPLAYABLE.contains(name)) {
+            listener.changed(command.words(), indexes.get(0));
+        } else {
+            List<byte[]> candidates = indexes.isEmpty()
+                    ? guesses(name, command)
+                    : indexes.stream().map(command.words()::get).toList();
+            boolean narrows = candidates.size() > 1 && candidates.stream().anyMatch(listener::isLarge);
+            List<byte[]> written = narrows ? keys.written(command) : List.of();
+            for (byte[] key : written.isEmpty() ? candidates : written) {
+                listener.touched(key, ACROSS.contains(name));
+            }
+        }
+    }
+
+    /** Also recognizes a renamed FLUSHALL. */
+    private static boolean isFlush(String name, StreamCommand command) {
+        return command.length() == 1
+                || (command.length() == 2 && HOW.contains(command.text(1)))
+                || (name.equals("CLUSTER") && command.text(1).equals("FLUSHSLOT"));
+    }
+
+    private static List<byte[]> guesses(String name, StreamCommand command) {
+        List<byte[]> words = command.words();
+        return IntStream.range(1, words.size())
+                .filter(i -> KeyCommands.mayBeKey(name, i, words.get(i).length))
+                .mapToObj(words::get)
+                .toList();
+    }
+
+    private static boolean isWholeValue(String name, StreamCommand command) {
+        return name.equals("SET")
+                && (command.length() == 3 || (command.length() == 5 && FIXED_TIME.contains(command.text(3))));
+    }
+}

@@ -1,0 +1,124 @@
+package io.slotkeeper.transfer.importer;
+
+import io.slotkeeper.resp.CommandScanner;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads the commands of a replication stream, as many as there are at a time. Used by one thread. */
+final class StreamReader implements CommandScanner.Listener {
+    private static final int CHUNK = 1 << 18;
+    private static final int MOST_COMMANDS = 20_000;
+    private static final long MOST_BYTES = HeapGate.FREE_BYTES;
+
+    private final Spool spool;
+    private final CommandScanner scanner = new CommandScanner(this);
+    private final byte[] chunk = new byte[CHUNK];
+    private long position;
+    private List<byte[]> words = new ArrayList<>();
+    private byte[] word = {};
+    private int filled;
+    private boolean whole;
+    /** Of the command that is being read. */
+    private long commandBytes;
+
+    /** @param position the offset at which the stream begins */
+    StreamReader(Spool spool, long position) {
+        this.spool = spool;
+        this.position = position;
+    }
+
+    /** The offset up to which it was read. */
+    long position() {
+        return position;
+    }
+
+    /** Whether it holds the beginning of a command for which it has entered the {@link HeapGate}. */
+    boolean holdsLargeCommand() {
+        return commandBytes > HeapGate.FREE_BYTES;
+    }
+
+    /**
+     * Reads what is there.
+     *
+     * @param patienceMillis how long to wait for something; then there may be no command
+     * @throws IOException if the stream has ended
+     */
+    List<StreamCommand> read(long patienceMillis) throws IOException {
+        List<StreamCommand> commands = new ArrayList<>();
+        long end = position + MOST_BYTES;
+        long patience = patienceMillis;
+        while (commands.size() < MOST_COMMANDS && position < end) {
+            int count = spool.take(chunk, 0, CHUNK, patience);
+            if (count < 0) {
+                throw new EOFException("the replication stream has ended");
+            }
+            if (count == 0) {
+                break;
+            }
+            scan(Arrays.copyOf(chunk, count), commands);
+            // The rest of a command is worth waiting for, the next one is not.
+            patience = scanner.isBetweenCommands() ? 0 : patienceMillis;
+        }
+        return commands;
+    }
+
+    private void scan(byte[] bytes, List<StreamCommand> commands) throws IOException {
+        int at = 0;
+        while (at < bytes.length) {
+            int next;
+            try {
+                next = scanner.scan(bytes, at);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            } catch (IllegalArgumentException e) {
+                throw new IOException("this is no replication stream: " + e.getMessage(), e);
+            }
+            position += next - at;
+            at = next;
+            if (whole) {
+                commands.add(new StreamCommand(words, position));
+                words = new ArrayList<>();
+                word = new byte[0];
+                commandBytes = 0;
+                whole = false;
+            }
+        }
+    }
+
+    @Override
+    public void wordBegins(int index, long length) {
+        if (length > Integer.MAX_VALUE - 64) {
+            throw new IllegalArgumentException("a word has " + length + " bytes");
+        }
+        commandBytes += length;
+        if (holdsLargeCommand()) {
+            try {
+                HeapGate.enter();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        word = new byte[(int) length];
+        filled = 0;
+    }
+
+    @Override
+    public void part(byte[] bytes, int from, int count) {
+        System.arraycopy(bytes, from, word, filled, count);
+        filled += count;
+    }
+
+    @Override
+    public void wordEnds() {
+        words.add(word);
+    }
+
+    @Override
+    public void commandEnds() {
+        whole = true;
+    }
+}

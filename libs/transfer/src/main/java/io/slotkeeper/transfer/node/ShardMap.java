@@ -1,0 +1,102 @@
+package io.slotkeeper.transfer.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The shards that own slots, as the coordinators say. */
+public record ShardMap(long version, List<Shard> shards) {
+    /**
+     * One of them.
+     *
+     * @param epoch grows with every primary that is elected
+     * @param nodes replicas first, the primary last
+     */
+    public record Shard(String id, long epoch, SlotSet slots, List<ShardNode> nodes) {
+        /** Takes the writes. */
+        public ShardNode primary() {
+            return nodes.get(nodes.size() - 1);
+        }
+
+        private static Shard of(JsonNode shard) {
+            List<ShardNode> nodes = new ArrayList<>();
+            Json.elements(shard.path("replicas")).map(ShardNode::of).forEach(nodes::add);
+            nodes.add(ShardNode.of(shard.path("primary")));
+            return new Shard(
+                    Json.text(shard.path("id")),
+                    shard.path("epoch").asLong(),
+                    SlotSet.of(Json.elements(shard.path("slots"))
+                            .map(range -> new SlotRange(
+                                    range.path(0).asInt(), range.path(1).asInt()))
+                            .toList()),
+                    nodes);
+        }
+    }
+
+    /**
+     * Asks for it.
+     *
+     * @throws CommandFailure if some slots have no owner, or a shard no primary: such a cluster is neither saved nor filled
+     */
+    public static ShardMap of(CoordinatorClient client) {
+        JsonNode map = Json.parse(client.get("/v1/slots"));
+        List<Shard> shards = Json.elements(map.path("shards"))
+                .filter(shard -> !shard.path("slots").isEmpty())
+                .filter(shard -> shard.path("primary").hasNonNull("host"))
+                .map(Shard::of)
+                .toList();
+        int owned = shards.stream().mapToInt(shard -> shard.slots().size()).sum();
+        if (owned < KeySlot.SLOTS) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    (KeySlot.SLOTS - owned) + " slots have no shard with a primary. Bring the cluster in order first:"
+                            + " `slotkeeper status` says what is wrong.");
+        }
+        return new ShardMap(map.path("version").asLong(), shards);
+    }
+
+    /**
+     * One of them.
+     *
+     * @throws CommandFailure if there is none of this name
+     */
+    public Shard shard(String id) {
+        return shards.stream()
+                .filter(shard -> shard.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "Shard " + id + " is gone."));
+    }
+
+    /** The owner of each slot. */
+    public Shard[] owners() {
+        Shard[] owners = new Shard[KeySlot.SLOTS];
+        shards.forEach(shard -> shard.slots().stream().forEach(slot -> owners[slot] = shard));
+        return owners;
+    }
+
+    /** The slots that have another owner afterwards. */
+    public static SlotSet moved(List<Shard> before, List<Shard> after) {
+        Map<String, SlotSet> owned = before.stream().collect(Collectors.toMap(Shard::id, Shard::slots));
+        return after.stream()
+                .map(shard -> shard.slots().minus(owned.getOrDefault(shard.id(), SlotSet.empty())))
+                .reduce(SlotSet.empty(), SlotSet::union);
+    }
+
+    /** Whether the same shards own the same slots. */
+    public boolean isOwnedAs(ShardMap other) {
+        return slots().equals(other.slots());
+    }
+
+    private Map<String, SlotSet> slots() {
+        return shards.stream().collect(Collectors.toMap(Shard::id, Shard::slots));
+    }
+}

@@ -1,0 +1,19 @@
+package io.slotkeeper.transfer.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
+
+/** Where a node is, as the slot map says. */
+public record ShardNode(String id, String host, int port) {
+    static ShardNode of(JsonNode node) {
+        return new ShardNode(
+                Json.text(node.path("id")),
+                Json.text(node.path("host")),
+                node.path("port").asInt());
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,12 @@
+package io.slotkeeper.transfer.rdb;
+
+import java.io.IOException;
+
+/** The input is not an RDB, is damaged, or comes from a server that is newer than this program; the message says which. */
+public class DumpFormatException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    DumpFormatException(String message) {
+        super(message);
+    }
+}

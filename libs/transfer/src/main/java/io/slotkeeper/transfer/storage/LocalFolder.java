@@ -1,0 +1,189 @@
+package io.slotkeeper.transfer.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A directory. Backups hold data and password hashes, so only the owner can read what this class creates. */
+public record LocalFolder(Path directory) implements Folder {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalFolder.class);
+
+    @Override
+    public Folder child(String name) {
+        return new LocalFolder(directory.resolve(name));
+    }
+
+    @Override
+    public Listing list() throws IOException {
+        Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
+        if (Files.notExists(directory)) {
+            return listing;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.toList()) {
+                String name = entry.getFileName().toString();
+                if (Files.isDirectory(entry)) {
+                    listing.folders().add(name);
+                } else {
+                    listing.files().put(name, size(entry));
+                }
+            }
+        }
+        return listing;
+    }
+
+    private static long size(Path file) throws IOException {
+        try {
+            return Files.size(file);
+        } catch (NoSuchFileException e) {
+            // A dangling link, or a file that another backup has just deleted.
+            return 0;
+        }
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return Files.newInputStream(directory.resolve(name));
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        String partial = name + ".part";
+        try (Upload file = create(partial, content.length)) {
+            file.write(content);
+            file.commit();
+        }
+        Files.move(directory.resolve(partial), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+            entries.force(true);
+        }
+    }
+
+    @Override
+    public Upload create(String name, long expectedBytes) throws IOException {
+        // A new file, so that a writer that is still finishing an abandoned attempt cannot touch it.
+        delete(name);
+        FileChannel file = openForWriting(name, StandardOpenOption.CREATE_NEW);
+        return new Upload() {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                ByteBuffer remaining = ByteBuffer.wrap(bytes, offset, length);
+                while (remaining.hasRemaining()) {
+                    file.write(remaining);
+                }
+            }
+
+            @Override
+            public void commit() throws IOException {
+                file.force(true);
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        };
+    }
+
+    private FileChannel openForWriting(String name, StandardOpenOption creation) throws IOException {
+        FileAttribute<?>[] attributes = isPosix()
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
+        return FileChannel.open(directory.resolve(name), Set.of(creation, StandardOpenOption.WRITE), attributes);
+    }
+
+    private boolean isPosix() {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(directory.resolve(name));
+    }
+
+    @Override
+    public void abortUploads() {
+        // Partial files are ordinary files here.
+    }
+
+    @Override
+    public void removeIfEmpty() throws IOException {
+        try {
+            Files.deleteIfExists(directory);
+        } catch (DirectoryNotEmptyException e) {
+            LOG.debug("{} is kept because it has other contents", directory, e);
+        }
+    }
+
+    /** Locks the marker. The operating system releases the lock when the process dies. */
+    @Override
+    public Claim claim(String marker) throws IOException {
+        Files.createDirectories(directory);
+        if (isPosix()) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        }
+        FileChannel file = openForWriting(marker, StandardOpenOption.CREATE);
+        if (tryLock(file) == ClaimState.HELD) {
+            file.close();
+            throw new IOException("another backup is writing to it");
+        }
+        return new Claim() {
+            @Override
+            public void requireHeld() throws IOException {
+                if (!Files.exists(directory.resolve(marker))) {
+                    throw new IOException("another process has removed the files in " + directory);
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        };
+    }
+
+    @Override
+    public ClaimState claimState(String marker) throws IOException {
+        try (FileChannel file = FileChannel.open(directory.resolve(marker), StandardOpenOption.WRITE)) {
+            return tryLock(file);
+        } catch (NoSuchFileException e) {
+            // Its owner has completed the backup since the marker was listed.
+            return ClaimState.HELD;
+        }
+    }
+
+    /** Returns the state before the attempt. A lock that was acquired lasts until the channel is closed. */
+    private ClaimState tryLock(FileChannel file) {
+        try {
+            return file.tryLock() == null ? ClaimState.HELD : ClaimState.ABANDONED;
+        } catch (OverlappingFileLockException e) {
+            return ClaimState.HELD;
+        } catch (IOException e) {
+            LOG.debug("The file system of {} does not support locks", directory, e);
+            return ClaimState.UNKNOWN;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return directory.toString();
+    }
+}

@@ -1,0 +1,136 @@
+package io.slotkeeper.transfer.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+
+/**
+ * The objects below a prefix.
+ *
+ * @param prefix empty, or ending with a slash
+ */
+record S3Folder(S3Bucket bucket, String prefix) implements Folder {
+    private static final Logger LOG = LoggerFactory.getLogger(S3Folder.class);
+
+    @Override
+    public Folder child(String name) {
+        return new S3Folder(bucket, prefix + name + "/");
+    }
+
+    @Override
+    public Listing list() throws IOException {
+        return bucket.call(prefix, s3 -> {
+            Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
+            for (ListObjectsV2Response page : s3.listObjectsV2Paginator(
+                    list -> list.bucket(bucket.name()).prefix(prefix).delimiter("/"))) {
+                page.contents().forEach(object -> listing.files().put(relative(object.key()), object.size()));
+                page.commonPrefixes().forEach(folder -> listing.folders()
+                        .add(relative(folder.prefix()).replace("/", "")));
+            }
+            // Web consoles represent a folder by an empty object with the name of the prefix.
+            listing.files().remove("");
+            return listing;
+        });
+    }
+
+    private String relative(String key) {
+        return key.substring(prefix.length());
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return new S3Download(bucket, prefix + name);
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        bucket.put(prefix + name, content, content.length);
+    }
+
+    @Override
+    public Upload create(String name, long expectedBytes) {
+        return new S3Upload(bucket, prefix + name, expectedBytes);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        String key = prefix + name;
+        bucket.call(
+                key,
+                s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
+    }
+
+    /** Only warns on failure: many policies do not allow these requests and leave the job to a lifecycle rule. */
+    @Override
+    public void abortUploads() {
+        try {
+            List<MultipartUpload> uploads =
+                    bucket.call(
+                            prefix, s3 -> s3
+                                    .listMultipartUploadsPaginator(
+                                            list -> list.bucket(bucket.name()).prefix(prefix))
+                                    .uploads()
+                                    .stream()
+                                    .toList());
+            for (MultipartUpload upload : uploads) {
+                if (upload.key().startsWith(prefix) && !relative(upload.key()).contains("/")) {
+                    S3Upload.abort(bucket, upload.key(), upload.uploadId());
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Incomplete uploads in {} were not removed: {}", this, e.getMessage());
+        }
+    }
+
+    /** Servers that store objects in a file system keep an entry for the prefix. */
+    @Override
+    public void removeIfEmpty() throws IOException {
+        if (!prefix.isEmpty() && list().isEmpty()) {
+            delete("");
+        }
+    }
+
+    /** S3 has no locks, so the latest claim wins. An earlier owner finds out when it checks its claim. */
+    @Override
+    public Claim claim(String marker) throws IOException {
+        byte[] token = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+        write(marker, token);
+        return new Claim() {
+            @Override
+            public void requireHeld() throws IOException {
+                try (InputStream current = read(marker)) {
+                    if (!Arrays.equals(token, current.readNBytes(token.length))) {
+                        throw new IOException("a later backup has taken over " + S3Folder.this);
+                    }
+                } catch (NoSuchFileException e) {
+                    throw new IOException("another process has removed the files in " + S3Folder.this, e);
+                }
+            }
+
+            @Override
+            public void close() {
+                // There is no lock to release.
+            }
+        };
+    }
+
+    @Override
+    public ClaimState claimState(String marker) {
+        return ClaimState.UNKNOWN;
+    }
+
+    @Override
+    public String toString() {
+        return bucket.url(prefix).replaceFirst("/$", "");
+    }
+}

@@ -1,0 +1,48 @@
+package io.slotkeeper.transfer.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DatabasesTest {
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static SourceKey key(int database, String name) {
+        return new SourceKey(database, bytes(name));
+    }
+
+    @Test
+    void withoutARuleOnlyTheFirstIsTakenAndOthersAreNamed() throws IOException {
+        Databases databases = Databases.parse(List.of());
+        assertThat(databases.takes(0)).isTrue();
+        assertThatThrownBy(() -> databases.takes(2)).hasMessageContaining("database 2", "--database");
+    }
+
+    @Test
+    void keysOfSeveralGetPrefixesAndAreFoundAgain() throws IOException {
+        Databases databases = Databases.parse(List.of("0", "3=three:"));
+        assertThat(databases.takes(1)).isFalse();
+        assertThat(databases.nameOf(key(0, "a"))).isEqualTo(bytes("a"));
+        assertThat(databases.nameOf(key(3, "a"))).isEqualTo(bytes("three:a"));
+        assertThat(databases.keyOf(bytes("three:a"))).contains(key(3, "a"));
+        assertThat(databases.keyOf(bytes("threea"))).contains(key(0, "threea"));
+    }
+
+    @Test
+    void twoKeysNeverGetTheSameName() {
+        assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
+        Databases databases = Databases.parse(List.of("0", "3=three:"));
+        assertThatThrownBy(() -> databases.nameOf(key(0, "three:a"))).hasMessageContaining("three:a", "another prefix");
+    }
+
+    @Test
+    void keysThatNoRuleMakesAreNobodys() {
+        assertThat(Databases.parse(List.of("3=three:")).keyOf(bytes("a"))).isEmpty();
+    }
+}

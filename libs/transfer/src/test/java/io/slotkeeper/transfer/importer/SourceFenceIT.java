@@ -1,0 +1,95 @@
+package io.slotkeeper.transfer.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.ShardNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The import may wait for a minute for a node of the cluster. Applications that write to the source must not. */
+class SourceFenceIT {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
+
+    private RedisServer server;
+    private RedisProbe source;
+    private SourceFence fence;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        RedisServerOptions options =
+                RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
+        server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
+        source = new RedisProbe(server.address());
+        fence = SourceFence.of(Map.of(server.address().toString(), "0"), OPEN);
+    }
+
+    @AfterEach
+    void end() {
+        fence.close();
+        source.close();
+        server.close();
+        FreePorts.release(server.port());
+    }
+
+    @Test
+    void itEndsByItselfAndCannotBeKeptThen() throws IOException {
+        fence.shutFor(PAUSE.toNanos());
+
+        await().atMost(SOON).ignoreExceptions().untilAsserted(() -> source.command("SET", "key", "v"));
+        assertThat(fence.keep()).isFalse();
+    }
+
+    @Test
+    void aManagedSourceGetsAValueThatItsLeaderLeavesAlone() throws IOException {
+        source.command("CONFIG", "SET", "cluster-replica-no-failover", "yes");
+        SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), true);
+        try (SourceFence managed = SourceFence.around(List.of(node), OPEN, warning -> {})) {
+            managed.shutFor(SOON.toNanos());
+            managed.keep();
+            String value = source.config(FenceValue.SETTING);
+
+            assertThat(FenceValue.isFence(value)).isFalse();
+            assertThat(FenceValue.requiredReplicas(FenceValue.over(Integer.parseInt(value))))
+                    .hasToString(value);
+            assertThatThrownBy(() -> source.command("SET", "key", "v")).hasMessageStartingWith("NOREPLICAS");
+
+            source.command("CONFIG", "SET", FenceValue.SETTING, "0");
+            assertThatThrownBy(managed::requireRefusal).hasMessageContaining("accepts writes again");
+        }
+    }
+
+    @Test
+    void oneThatIsKeptOutlastsItsTime() throws IOException {
+        // Its lock keeps it from ending in between, however slow the machine is.
+        SourceFence locked = fence;
+        synchronized (locked) {
+            fence.shutFor(PAUSE.toNanos());
+            assertThat(fence.keep()).isTrue();
+        }
+
+        await().during(PAUSE.multipliedBy(3)).atMost(SOON).untilAsserted(() -> assertThatThrownBy(
+                        () -> source.command("SET", "key", "v"))
+                .hasMessageStartingWith("NOREPLICAS"));
+    }
+}

@@ -1,0 +1,85 @@
+package io.slotkeeper.transfer.rdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+class DumpReaderTest {
+    private static final int TEXT = 0;
+
+    /** A dump of one key {@code k} whose value is a text. */
+    private static byte[] dump(String magic, int type, boolean summed) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(magic.getBytes(StandardCharsets.US_ASCII));
+        out.writeBytes(new byte[] {(byte) 254, 0, (byte) type, 1, 'k', 2, 'a', 'b', (byte) 255});
+        byte[] sum = new byte[Long.BYTES];
+        byte[] all = out.toByteArray();
+        Crc64.putLittleEndian(summed ? Crc64.update(0, all, 0, all.length) : 0, sum, 0, sum.length);
+        out.writeBytes(sum);
+        return out.toByteArray();
+    }
+
+    private static DumpedKey read(byte[] dump) throws IOException {
+        DumpReader reader = new DumpReader(new ByteArrayInputStream(dump), true);
+        DumpedKey key = reader.next().orElseThrow();
+        assertThat(reader.next()).isEmpty();
+        return key;
+    }
+
+    @Test
+    void theChecksumIsThatOfTheServers() {
+        byte[] bytes = "123456789".getBytes(StandardCharsets.US_ASCII);
+        assertThat(Crc64.update(0, bytes, 0, bytes.length)).isEqualTo(0xe9c6d914c4b8d9caL);
+    }
+
+    @Test
+    void aPayloadNamesTheEarliestVersionThatKnowsItsType() throws IOException {
+        for (String magic : new String[] {"REDIS0010", "REDIS0012", "VALKEY080"}) {
+            DumpedKey key = read(dump(magic, TEXT, true));
+            assertThat(key.name()).containsExactly('k');
+            assertThat(key.payload()).startsWith(TEXT, 2, 'a', 'b', 6, 0).hasSize(14);
+        }
+    }
+
+    @Test
+    void aDumpWithoutChecksumIsRead() throws IOException {
+        assertThat(read(dump("REDIS0010", TEXT, false)).slot()).isEqualTo(7629);
+    }
+
+    @Test
+    void damageIsFound() {
+        byte[] dump = dump("REDIS0010", TEXT, true);
+        byte[] changed = dump.clone();
+        changed[15]++;
+        assertThatThrownBy(() -> read(changed)).hasMessageContaining("its checksum is wrong");
+        assertThatThrownBy(() -> read(Arrays.copyOf(dump, dump.length - 9))).hasMessageContaining("ends in the middle");
+        assertThatThrownBy(() -> read("{\"format\":1}".getBytes(StandardCharsets.US_ASCII)))
+                .hasMessageContaining("does not begin as a dump does");
+    }
+
+    @Test
+    void whatIsNewerThanThisProgramIsNamed() {
+        assertThatThrownBy(() -> read(dump("REDIS0019", 99, true)))
+                .isInstanceOf(DumpFormatException.class)
+                .hasMessageContaining("a value of type 99 of version 19");
+        assertThatThrownBy(() -> read(dump("VALKEY080", 24, true)))
+                .as("a type of Redis in an RDB of Valkey")
+                .hasMessageContaining("type 24");
+    }
+
+    @Test
+    void compressedTextsAreRead() {
+        // "ab", and seven more signs copied from two before.
+        byte[] compressed = {1, 'a', 'b', (byte) 0xa0, 1};
+        assertThat(Lzf.decompress(compressed, 9)).hasValue("ababababa".getBytes(StandardCharsets.US_ASCII));
+        assertThat(Lzf.decompress(compressed, 8)).isEmpty();
+        assertThat(Lzf.decompress(new byte[] {(byte) 0xa0, 9}, 7)).isEmpty();
+        assertThat(Lzf.decompress(new byte[] {5, 'a'}, 6)).isEmpty();
+    }
+}

@@ -1,0 +1,144 @@
+package io.slotkeeper.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.local.FreePorts;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Members in real JVMs; the only coordinator comes late, is killed and comes back. */
+class CoordinatorRestartIT {
+    /** Goal on an idle machine: 1 s. */
+    private static final long BOUND_MILLIS = 5_000;
+
+    private String seeds;
+    private String[] ports;
+
+    @BeforeEach
+    void pickPorts() {
+        ports = new String[] {freePort(), freePort(), freePort()};
+        seeds = "127.0.0.1:" + ports[0];
+    }
+
+    @Test
+    void messagesFlowBothWaysAgainAfterTheOnlyCoordinatorWasKilled() throws Exception {
+        try (ChildJvm first = coordinator();
+                ChildJvm a1 = agent(1);
+                ChildJvm a2 = agent(2)) {
+            awaitTraffic(first);
+            a1.await("JOINED c1");
+            a2.await("JOINED c1");
+            long killed = System.nanoTime();
+            first.kill();
+            report("death noticed by a1", killed, a1.await("LEFT c1"));
+            report("death noticed by a2", killed, a2.await("LEFT c1"));
+            for (int round = 0; round < 3; round++) {
+                try (ChildJvm again = coordinator()) {
+                    long up = again.await("UP");
+                    awaitTraffic(again);
+                    assertThat(reportTraffic(again, up)).isLessThan(BOUND_MILLIS);
+                }
+            }
+        }
+    }
+
+    @Test
+    void agentsThatStartFirstWaitForTheCoordinator() throws Exception {
+        try (ChildJvm a1 = agent(1);
+                ChildJvm a2 = agent(2)) {
+            a1.await("STARTED");
+            a2.await("STARTED");
+            try (ChildJvm coordinator = coordinator()) {
+                long up = coordinator.await("UP");
+                awaitTraffic(coordinator);
+                assertThat(reportTraffic(coordinator, up)).isLessThan(2 * BOUND_MILLIS);
+            }
+        }
+    }
+
+    @Test
+    void killedAgentIsMissedAtOnce() throws Exception {
+        try (ChildJvm coordinator = coordinator();
+                ChildJvm a1 = agent(1);
+                ChildJvm a2 = agent(2)) {
+            awaitTraffic(coordinator);
+            coordinator.await("JOINED a1");
+            a2.await("JOINED a1");
+            long killed = System.nanoTime();
+            a1.kill();
+            assertThat(report("death of an agent noticed", killed, coordinator.await("LEFT a1")))
+                    .isLessThan(BOUND_MILLIS);
+            a2.await("LEFT a1");
+        }
+    }
+
+    /** The first one holds the member list. One of the others notices its death late. */
+    @Test
+    void coordinatorsThatAreLeftStayTogether() throws Exception {
+        seeds = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1] + ",127.0.0.1:" + ports[2];
+        try (ChildJvm first = coordinator()) {
+            first.await("UP");
+            try (ChildJvm second = coordinator(2)) {
+                second.await("JOINED c1");
+                try (ChildJvm third = coordinator(3)) {
+                    second.await("JOINED c3");
+                    third.await("JOINED c2");
+                    third.signal("STOP");
+                    first.kill();
+                    // How late it notices; the other one takes a tenth of a second.
+                    Thread.sleep(500);
+                    third.signal("CONT");
+                    second.await("LEFT c1");
+                    third.await("LEFT c1");
+                    second.forget("JOINED c1");
+                    try (ChildJvm again = coordinator()) {
+                        second.await("JOINED c1");
+                        again.await("JOINED c3");
+                    }
+                    assertThat(second.hasSaid("LEFT c3")).isFalse();
+                    assertThat(third.hasSaid("LEFT c2")).isFalse();
+                }
+            }
+        }
+    }
+
+    private ChildJvm coordinator(int number) throws IOException {
+        return ChildJvm.start("COORDINATOR", "c" + number, ports[number - 1], seeds);
+    }
+
+    private ChildJvm coordinator() throws IOException {
+        return coordinator(1);
+    }
+
+    private ChildJvm agent(int number) throws IOException {
+        return ChildJvm.start("AGENT", "a" + number, ports[number], seeds);
+    }
+
+    private static void awaitTraffic(ChildJvm coordinator) {
+        for (String line : List.of("HEARD a1", "HEARD a2", "ANSWERED a1", "ANSWERED a2")) {
+            coordinator.await(line);
+        }
+    }
+
+    private static long reportTraffic(ChildJvm coordinator, long up) {
+        long last = 0;
+        for (String line : List.of("HEARD a1", "HEARD a2", "ANSWERED a1", "ANSWERED a2")) {
+            last = Math.max(last, report(line, up, coordinator.await(line)));
+        }
+        return last;
+    }
+
+    private static long report(String what, long fromNanos, long toNanos) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
+        System.out.println("MEASURED " + what + ": " + millis + " ms");
+        return millis;
+    }
+
+    /** None that an agent, which looks for a coordinator again and again, may get for its own end of a connection. */
+    private static String freePort() {
+        return Integer.toString(FreePorts.reserve());
+    }
+}

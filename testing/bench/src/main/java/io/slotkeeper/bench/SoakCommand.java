@@ -1,0 +1,85 @@
+package io.slotkeeper.bench;
+
+import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.ProcessesContender;
+import io.slotkeeper.bench.soak.CpuLimits;
+import io.slotkeeper.bench.soak.SoakBench;
+import io.slotkeeper.bench.soak.Strain;
+import io.slotkeeper.commandline.DurationConverter;
+import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code slotkeeper bench soak}. */
+@Command(
+        name = "soak",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description =
+                "A cluster under load on a machine whose cores are all taken by other processes: counts failovers,"
+                        + " killed servers and refused writes, of which there must be none. Exit code 1 when there is one, a version is missed,"
+                        + " or a write is lost.")
+final class SoakCommand implements Callable<Integer> {
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final double LEAST_SHARE = 0.01;
+
+    @Spec
+    CommandSpec spec;
+
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            converter = DurationConverter.class,
+            description = "How long, 1s and more. Default: ${DEFAULT-VALUE}.")
+    Duration time;
+
+    @Option(
+            names = "--burners",
+            paramLabel = "N",
+            converter = Bounded.Burners.class,
+            description = "Processes that take all the time they get. Default: two for each core.")
+    Integer burners;
+
+    @Option(
+            names = "--cpu-limit",
+            paramLabel = "SHARE",
+            description =
+                    "Share of a core that the coordinator and each agent get from their start on, 0.01 to 1, as the"
+                            + " processor limits of containers give it. With --mode processes; needs Linux, root and control groups.")
+    Double cpuLimit;
+
+    @Mixin
+    LoadOptions options;
+
+    @Override
+    public Integer call() {
+        if (time.compareTo(SHORTEST) < 0) {
+            throw new ParameterException(spec.commandLine(), "--for is " + time.toMillis() + " ms; use 1s or more.");
+        }
+        if (cpuLimit != null && !(cpuLimit >= LEAST_SHARE && cpuLimit <= 1)) {
+            throw new ParameterException(spec.commandLine(), "--cpu-limit is " + cpuLimit + "; use 0.01 to 1.");
+        }
+        if (cpuLimit != null && options.mode != LoadOptions.Mode.PROCESSES) {
+            throw new ParameterException(
+                    spec.commandLine(), "--cpu-limit needs processes to limit: add --mode processes.");
+        }
+        return options.output.measure((session, progress) -> {
+            BenchSetup layout = options.layout().withPrecedence();
+            int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
+            OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
+            SoakBench soak = new SoakBench(options.load(), new Strain(time, busy, limit), progress);
+            return cpuLimit == null
+                    ? soak.run(session, () -> options.startSlotkeeper(layout))
+                    : session.with(
+                            () -> new CpuLimits(cpuLimit),
+                            limits -> soak.run(session, () -> ProcessesContender.startLimited(layout, limits::hold)));
+        });
+    }
+}

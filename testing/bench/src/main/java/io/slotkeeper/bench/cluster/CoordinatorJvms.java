@@ -1,0 +1,127 @@
+package io.slotkeeper.bench.cluster;
+
+import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.local.FreePorts;
+import io.vertx.core.net.SocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A group of three coordinators, one JVM each, on the hosts of a {@link Site}. Thread-safe. */
+public final class CoordinatorJvms implements Disposable {
+
+    private final Site site;
+    private final List<String> flags;
+    private final List<Watcher> watchers;
+    private final BenchDirectory directory = BenchDirectory.create();
+    private final Map<String, ChildJvm> running = new TreeMap<>();
+
+    /** Where one coordinator listens. */
+    private record Watcher(int number, String host, int http, int cluster, int raft) {
+        String id() {
+            return "c" + number;
+        }
+    }
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param flags what each is told besides where they all are
+     */
+    public CoordinatorJvms(Site site, List<String> flags) {
+        this.site = site;
+        this.flags = List.copyOf(flags);
+        this.watchers = IntStream.rangeClosed(1, Site.WATCHERS)
+                .mapToObj(i ->
+                        new Watcher(i, site.watcher(i), FreePorts.reserve(), FreePorts.reserve(), FreePorts.reserve()))
+                .toList();
+    }
+
+    /** Starts every one that is not running. */
+    public synchronized void start() {
+        for (Watcher watcher : watchers) {
+            if (!running.containsKey(watcher.id()) || !running.get(watcher.id()).isAlive()) {
+                running.put(
+                        watcher.id(),
+                        ChildJvm.start(
+                                site.enterWatcher(watcher.number()),
+                                watcher.id(),
+                                directory.path(),
+                                LauncherOptions.unlimited(LauncherOptions.COORDINATOR),
+                                words(watcher)));
+            }
+        }
+    }
+
+    private List<String> words(Watcher watcher) {
+        List<String> words = new ArrayList<>(List.of(
+                "coordinator",
+                "--id=" + watcher.id(),
+                "--host=" + watcher.host(),
+                "--http-port=" + watcher.http(),
+                "--cluster-port=" + watcher.cluster(),
+                "--raft-port=" + watcher.raft(),
+                "--topology-port=0",
+                "--seeds=" + seeds(),
+                "--peers="
+                        + watchers.stream()
+                                .map(each -> each.id() + "=" + each.host() + ":" + each.raft())
+                                .collect(Collectors.joining(",")),
+                "--data-dir=" + directory.path().resolve(watcher.id())));
+        words.addAll(flags);
+        return words;
+    }
+
+    /** As agents are told them. */
+    String seeds() {
+        return watchers.stream().map(each -> each.host() + ":" + each.cluster()).collect(Collectors.joining(","));
+    }
+
+    /** Of REST and the stream. */
+    public List<URI> addresses() {
+        return watchers.stream()
+                .map(each -> URI.create("http://" + each.host() + ":" + each.http()))
+                .toList();
+    }
+
+    /** Where they take the lines of agents. */
+    public Set<SocketAddress> lines() {
+        return watchers.stream()
+                .map(each -> SocketAddress.inetSocketAddress(LineStation.portFor(each.cluster()), each.host()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Their processes, by id. */
+    public synchronized Map<String, Long> pids() {
+        Map<String, Long> pids = new TreeMap<>();
+        running.forEach((id, jvm) -> pids.put(id, jvm.pid()));
+        return pids;
+    }
+
+    /** SIGKILL. Returns whether there is one of that id. */
+    synchronized boolean kill(String id) {
+        Optional<ChildJvm> jvm = Optional.ofNullable(running.get(id));
+        jvm.ifPresent(ChildJvm::kill9);
+        return jvm.isPresent();
+    }
+
+    /** The last words of each. */
+    public synchronized String said() {
+        return running.values().stream()
+                .map(jvm -> jvm.name() + (jvm.isAlive() ? " runs. " : " has ended. ") + jvm.said())
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public synchronized void close() {
+        running.values().forEach(ChildJvm::askToEnd);
+        running.values().forEach(ChildJvm::close);
+        directory.close();
+    }
+}

@@ -1,0 +1,123 @@
+package io.slotkeeper.bench.cluster;
+
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisServer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * As in production with three coordinators: one JVM for each of them and for each agent, on the hosts of a {@link Site}. Thread-safe
+ * where {@link MeasuredCluster} asks for it.
+ */
+public final class GroupContender extends SlotkeeperContender implements OwnServers {
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(20);
+
+    private final Site site;
+
+    private final BenchDirectory directory;
+
+    private final List<RedisServer> servers;
+    private final CoordinatorJvms coordinators;
+    private final List<ChildJvm> agents = new ArrayList<>();
+
+    private GroupContender(
+            BenchSetup layout,
+            Site site,
+            BenchDirectory directory,
+            CoordinatorJvms coordinators,
+            List<RedisServer> servers) {
+        super(
+                coordinators.addresses(),
+                servers.stream().map(RedisServer::address).toList(),
+                layout.shards());
+        this.site = site;
+
+        this.directory = directory;
+        this.coordinators = coordinators;
+        this.servers = servers;
+    }
+
+    /** Starts one and waits until it is healthy. */
+    public static GroupContender start(BenchSetup layout, Site site) {
+        CoordinatorJvms coordinators =
+                new CoordinatorJvms(site, List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
+        BenchDirectory directory = BenchDirectory.create();
+        List<RedisServer> servers = new ArrayList<>();
+        for (int i = 0; i < layout.nodes(); i++) {
+            int port = FreePorts.reserve();
+            servers.add(new RedisServer(
+                    layout.binary(),
+                    site.place(
+                            RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
+                                    .withBootGuard(true),
+                            i)));
+        }
+        GroupContender contender = new GroupContender(layout, site, directory, coordinators, servers);
+        try {
+            servers.forEach(RedisServer::start);
+            servers.forEach(server -> server.awaitAnswering(NODE_TIMEOUT));
+            coordinators.start();
+            contender.startAgents();
+            contender.awaitHealthy();
+            return contender;
+        } catch (RuntimeException e) {
+            contender.close();
+            throw e;
+        }
+    }
+
+    private synchronized void startAgents() {
+        for (int i = 0; i < servers.size(); i++) {
+            agents.add(ChildJvm.start(
+                    site.enterNode(i),
+                    "agent-a" + i,
+                    directory.path(),
+                    LauncherOptions.AGENT,
+                    List.of(
+                            "agent",
+                            "--name=a" + i,
+                            "--host=" + site.node(i),
+                            "--redis=" + servers.get(i).address(),
+                            "--zone=" + site.zone(i),
+                            "--cluster-port=" + FreePorts.reserve(),
+                            "--seeds=" + coordinators.seeds())));
+        }
+    }
+
+    /** SIGKILL to the coordinator that leads. */
+    public synchronized void killLeader() {
+        String leader = Json.text(Json.parse(client().get("/v1/status")).path("leader"));
+        if (!coordinators.kill(leader)) {
+            throw new BenchFailure(name() + ": no coordinator leads now.");
+        }
+    }
+
+    /** Starts every coordinator that is not running. */
+    public void reviveCoordinators() {
+        coordinators.start();
+    }
+
+    @Override
+    public List<RedisServer> servers() {
+        return servers;
+    }
+
+    @Override
+    public synchronized String said() {
+        return coordinators.said();
+    }
+
+    /** Agents before coordinators before nodes: nobody takes the end of a node for a crash. */
+    @Override
+    public synchronized void close() {
+        agents.forEach(ChildJvm::askToEnd);
+        agents.forEach(ChildJvm::close);
+        coordinators.close();
+        servers.forEach(RedisServer::close);
+        servers.forEach(server -> FreePorts.release(server.port()));
+        directory.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.slotkeeper.bench.footprint;
+
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.bench.BenchSession;
+import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.Polls;
+import io.slotkeeper.bench.cluster.ProcessesContender;
+import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.bench.report.Report;
+import io.slotkeeper.cli.output.Cell;
+import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Terminal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Memory and processor time of an agent and a coordinator, each in its own process, while nothing happens.
+ *
+ * @param rest how long they are left alone first: a young JVM compiles and loads
+ * @param window how long to look at the idle processes
+ */
+public record FootprintBench(BenchSetup layout, Duration rest, Duration window, Consumer<String> progress) {
+
+    private static final double KIB_PER_MIB = 1024;
+
+    /**
+     * One process.
+     *
+     * @param name {@code coordinator}, {@code agent a1}
+     * @param rssMib resident memory at the end
+     * @param privateMib the part of it that no other process shares
+     * @param cpuPercent share of one core over the window
+     */
+    record Row(String name, double rssMib, double privateMib, double cpuPercent) {}
+
+    /** The figures. */
+    private record Result(List<Row> rows) implements Report {
+        @Override
+        public void print(Terminal terminal) {
+            terminal.line("idle processes: resident memory, what no other process shares of it, share of one core");
+            Table table = new Table("PROCESS", "RSS MIB>", "PRIVATE MIB>", "SHARED MIB>", "CPU %>");
+            rows.forEach(row -> table.row(
+                    Cell.of(row.name()),
+                    Cell.of(Distribution.text(row.rssMib())),
+                    Cell.of(Distribution.text(row.privateMib())),
+                    Cell.of(Distribution.text(row.rssMib() - row.privateMib())),
+                    Cell.of(Distribution.text(row.cpuPercent()))));
+            terminal.block(table.render(terminal.ansi()));
+        }
+
+        @Override
+        public String json() {
+            return Json.write(Map.of("processes", rows));
+        }
+
+        @Override
+        public boolean clean() {
+            return true;
+        }
+    }
+
+    /** Starts a cluster, waits, looks twice. */
+    public Report run(BenchSession session) {
+        progress.accept("starting a coordinator and " + layout.nodes() + " agents, one process each");
+        return session.with(() -> ProcessesContender.start(layout), this::measure);
+    }
+
+    private Report measure(ProcessesContender cluster) {
+        Map<String, Long> pids = new LinkedHashMap<>();
+        pids.put("coordinator", cluster.coordinator());
+        for (int i = 0; i < cluster.agents().size(); i++) {
+            pids.put("agent a" + (i + 1), cluster.agents().get(i));
+        }
+        progress.accept("resting for " + rest.toSeconds() + " s");
+        Polls.pause(rest);
+        Map<String, ProcessUse> before = new LinkedHashMap<>();
+        pids.forEach((name, pid) -> before.put(name, ProcessUse.of(pid)));
+        progress.accept("looking for " + window.toSeconds() + " s");
+        long from = System.nanoTime();
+        Polls.pause(window);
+        Duration between = Duration.ofNanos(System.nanoTime() - from);
+        List<Row> rows = new ArrayList<>();
+        pids.forEach((name, pid) -> {
+            ProcessUse now = ProcessUse.of(pid);
+            rows.add(new Row(
+                    name,
+                    now.rssKib() / KIB_PER_MIB,
+                    now.privateKib() / KIB_PER_MIB,
+                    now.percentOfCoreSince(before.get(name), between)));
+        });
+        return new Result(rows);
+    }
+}

@@ -1,0 +1,84 @@
+package io.slotkeeper.bench.scale;
+
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.bench.report.Report;
+import io.slotkeeper.cli.output.Cell;
+import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Terminal;
+import java.util.List;
+import java.util.Map;
+
+/** What the coordinators need, size by size. */
+record ScaleReport(List<Row> rows) implements Report {
+
+    /** Of one process: its share of a core, and its resident memory. */
+    record Use(double cpuPercent, double rssMib) {}
+
+    /**
+     * While nothing fails.
+     *
+     * @param follower the busier one
+     */
+    record Rest(long reportsPerSecond, Use leader, Use follower) {}
+
+    /**
+     * One size. Times begin when an agent reports the death of its primary.
+     *
+     * @param order until the replica's agent is told to promote it
+     * @param frame until the last subscriber has the new primary
+     */
+    record Row(int nodes, int subscribers, Rest rest, Distribution order, Distribution frame, Trouble trouble) {}
+
+    /** What does not happen where the machine is large enough. Only leases may be late without harm: agents endorse each other then. */
+    record Trouble(long lateLeases, long falseFailovers, long streamFaults) {}
+
+    @Override
+    public void print(Terminal terminal) {
+        terminal.line("at rest: share of one core, resident memory");
+        Table rest = new Table("NODES>", "SUBSCRIBERS>", "REPORTS/S>", "LEADER %>", "MIB>", "FOLLOWER %>", "MIB>");
+        Table failovers = new Table(
+                "NODES>", "SUBSCRIBERS>", "ORDER P50>", "MAX>", "FRAME P50>", "MAX>", "LATE LEASES>", "FAULTS>");
+        for (Row row : rows) {
+            rest.row(
+                    Cell.of(row.nodes),
+                    Cell.of(row.subscribers),
+                    Cell.of(row.rest.reportsPerSecond),
+                    cell(row.rest.leader.cpuPercent),
+                    cell(row.rest.leader.rssMib),
+                    cell(row.rest.follower.cpuPercent),
+                    cell(row.rest.follower.rssMib));
+            failovers.row(
+                    Cell.of(row.nodes),
+                    Cell.of(row.subscribers),
+                    cell(row.order.p50()),
+                    cell(row.order.max()),
+                    cell(row.frame.p50()),
+                    cell(row.frame.max()),
+                    Cell.of(row.trouble.lateLeases),
+                    Cell.of(faults(row)));
+        }
+        terminal.block(rest.render(terminal.ansi()));
+        terminal.line("");
+        terminal.line("report of a crash -> order to promote, -> frame at the last subscriber, milliseconds");
+        terminal.block(failovers.render(terminal.ansi()));
+    }
+
+    private static Cell cell(double figure) {
+        return Cell.of(Distribution.text(figure));
+    }
+
+    private static long faults(Row row) {
+        return row.trouble.falseFailovers + row.trouble.streamFaults;
+    }
+
+    @Override
+    public String json() {
+        return Json.write(Map.of("sizes", rows, "clean", clean()));
+    }
+
+    @Override
+    public boolean clean() {
+        return rows.stream().allMatch(row -> faults(row) == 0);
+    }
+}

@@ -1,0 +1,78 @@
+package io.slotkeeper.bench.stream;
+
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.bench.report.Report;
+import io.slotkeeper.cli.output.Cell;
+import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Style;
+import io.slotkeeper.commandline.Terminal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/**
+ * The figures.
+ *
+ * @param subscribers WebSocket clients
+ * @param changes one of each change
+ * @param faultCount gaps, repetitions and closed connections
+ * @param faults the first of them
+ */
+public record StreamReport(int subscribers, List<DeliveryTimes> changes, int faultCount, List<String> faults)
+        implements Report {
+    /** Copies. */
+    public StreamReport {
+        changes = List.copyOf(changes);
+        faults = List.copyOf(faults);
+    }
+
+    /** Whether every subscriber saw every change once and in order. */
+    @Override
+    public boolean clean() {
+        return faultCount == 0;
+    }
+
+    /** A table. */
+    @Override
+    public void print(Terminal terminal) {
+        terminal.line("from the record of a change to its arrival at " + subscribers + " subscribers, milliseconds");
+        Table table = new Table("SUBSCRIBER", "CHANGES>", "MIN>", "P50>", "P99>", "MAX>");
+        row(table, "first", DeliveryTimes::first);
+        row(table, "middle", DeliveryTimes::median);
+        row(table, "last", DeliveryTimes::last);
+        terminal.block(table.render(terminal.ansi()));
+        if (!clean()) {
+            terminal.line(terminal.paint(Style.BAD, faultCount + " FAULTS: " + String.join(" ", faults)));
+        }
+    }
+
+    /** One JSON document. */
+    @Override
+    public String json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subscribers", subscribers);
+        json.put("first", of(DeliveryTimes::first).json());
+        json.put("middle", of(DeliveryTimes::median).json());
+        json.put("last", of(DeliveryTimes::last).json());
+        json.put("faults", faultCount);
+        json.put("clean", clean());
+        return Json.write(json);
+    }
+
+    private void row(Table table, String name, ToLongFunction<DeliveryTimes> figure) {
+        Distribution times = of(figure);
+        table.row(
+                Cell.of(name),
+                Cell.of(times.count()),
+                Cell.of(Distribution.text(times.min())),
+                Cell.of(Distribution.text(times.p50())),
+                Cell.of(Distribution.text(times.p99())),
+                Cell.of(Distribution.text(times.max())));
+    }
+
+    private Distribution of(ToLongFunction<DeliveryTimes> figure) {
+        return Distribution.ofNanos(changes.stream().map(figure::applyAsLong).toList());
+    }
+}

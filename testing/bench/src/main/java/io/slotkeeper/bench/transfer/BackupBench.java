@@ -1,0 +1,195 @@
+package io.slotkeeper.bench.transfer;
+
+import io.slotkeeper.bench.BenchSession;
+import io.slotkeeper.bench.cluster.BenchDirectory;
+import io.slotkeeper.bench.cluster.BenchFailure;
+import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.ProcessesContender;
+import io.slotkeeper.bench.data.DataPrint;
+import io.slotkeeper.bench.data.DataSet;
+import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.local.ProcessReaper;
+import io.slotkeeper.testkit.ClusterView;
+import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.check.CheckingClient;
+import io.slotkeeper.transfer.backup.Backup;
+import io.slotkeeper.transfer.backup.BackupOpener;
+import io.slotkeeper.transfer.backup.FolderTarget;
+import io.slotkeeper.transfer.backup.Restore;
+import io.slotkeeper.transfer.backup.RestoreOptions;
+import io.slotkeeper.transfer.backup.RestoreResult;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.storage.LocalFolder;
+import io.slotkeeper.transfer.storage.Storage;
+import io.slotkeeper.transfer.storage.StorageOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Saves a cluster under load, restores it into one of another size, and compares every key; beside {@code redis-cli --rdb} of each primary. */
+public final class BackupBench {
+    static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
+    private static final int CLIENTS = 2;
+    private static final int KEYS_PER_CLIENT = 1_000;
+    private static final long WARM_ANSWERS = 5_000;
+    private static final long IDLE_NANOS = 3_000_000_000L;
+    private static final long DUMP_MINUTES = 10;
+
+    private final BenchSetup layout;
+    private final int restoredShards;
+    private final DataSet data;
+    private final Consumer<String> progress;
+    private DataPrint before;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param restoredShards of the cluster that gets the backup
+     */
+    public BackupBench(BenchSetup layout, int restoredShards, int keys, Consumer<String> progress) {
+        this.layout = layout;
+        this.restoredShards = restoredShards;
+        this.data = new DataSet(keys);
+        this.progress = progress;
+    }
+
+    /** Runs all; the native side only with a redis-cli. */
+    public TransferReport run(BenchSession session, Optional<Path> redisCli) {
+        try (BenchDirectory directory = BenchDirectory.create()) {
+            Path backup = directory.path().resolve("backup");
+            List<Variant> saved = session.with(
+                    () -> ProcessesContender.start(layout, 0, layout::debuggable),
+                    cluster -> save(cluster, backup, directory.path(), redisCli));
+            BenchSetup other = new BenchSetup(layout.binary(), restoredShards, layout.replicas());
+            progress.accept("restoring into " + restoredShards + " shards");
+            return session.with(
+                    () -> ProcessesContender.start(other, 0, other::debuggable),
+                    cluster -> restore(cluster, backup, saved));
+        }
+    }
+
+    private List<Variant> save(ProcessesContender cluster, Path backup, Path directory, Optional<Path> redisCli) {
+        progress.accept("writing " + data.keys() + " keys");
+        DataPrint.write(data, cluster.addresses());
+        before = DataPrint.of(data, cluster.addresses());
+        List<Integer> slots = IntStream.range(0, NativeCluster.SLOTS).boxed().toList();
+        try (CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofMillis(1))
+                .start(CLIENTS, slots, KEYS_PER_CLIENT, data.seed())) {
+            while (client.answers() < WARM_ANSWERS) {
+                LockSupport.parkNanos(10_000_000);
+            }
+            long idleFrom = System.nanoTime();
+            // What clients get while nothing is saved.
+            LockSupport.parkNanos(IDLE_NANOS);
+            Distribution idle = distribution(client.latencies(idleFrom, System.nanoTime()));
+            long keys = DataPrint.count(cluster.addresses());
+            List<Variant> variants = new ArrayList<>();
+            progress.accept("slotkeeper backup");
+            long from = System.nanoTime();
+            try (FolderTarget target = FolderTarget.open(new LocalFolder(backup))) {
+                new Backup(cluster.client(), OPEN, 0, progress).run(target);
+            } catch (IOException e) {
+                throw new BenchFailure("The backup cannot be written: " + e.getMessage(), e);
+            }
+            long to = System.nanoTime();
+            variants.add(new Variant(
+                    "slotkeeper backup", (to - from) / 1e9, keys, idle, distribution(client.latencies(from, to)), 0));
+            redisCli.ifPresent(cli -> {
+                progress.accept("redis-cli --rdb of each primary");
+                long begun = System.nanoTime();
+                dump(cli, cluster, directory);
+                long ended = System.nanoTime();
+                variants.add(new Variant(
+                        "redis-cli --rdb",
+                        (ended - begun) / 1e9,
+                        keys,
+                        idle,
+                        distribution(client.latencies(begun, ended)),
+                        0));
+            });
+            return variants;
+        }
+    }
+
+    private static Distribution distribution(long[] nanos) {
+        if (nanos.length == 0) {
+            throw new BenchFailure("No request of the clients came meanwhile: use more --keys.");
+        }
+        return Distribution.ofNanos(Arrays.stream(nanos).boxed().toList());
+    }
+
+    private static void dump(Path redisCli, ProcessesContender cluster, Path directory) {
+        List<Process> dumps = new ArrayList<>();
+        try {
+            for (ClusterView.Primary primary :
+                    ClusterView.read(cluster.addresses()).primaries()) {
+                String port = Integer.toString(primary.address().getPort());
+                dumps.add(ProcessReaper.start(new ProcessBuilder(
+                                redisCli.toString(),
+                                "-h",
+                                primary.address().getHost(),
+                                "-p",
+                                port,
+                                "--rdb",
+                                directory.resolve(port + ".rdb").toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve(port + ".out").toFile())));
+            }
+            for (Process dump : dumps) {
+                if (!dump.waitFor(DUMP_MINUTES, TimeUnit.MINUTES) || dump.exitValue() != 0) {
+                    throw new BenchFailure("redis-cli --rdb did not end well.");
+                }
+            }
+        } catch (IOException e) {
+            throw new BenchFailure(redisCli + " cannot be run: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BenchFailure("Interrupted.", e);
+        } finally {
+            dumps.forEach(Process::destroyForcibly);
+        }
+    }
+
+    private TransferReport restore(ProcessesContender cluster, Path backup, List<Variant> saved) {
+        long from = System.nanoTime();
+        RestoreResult result;
+        try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty()));
+                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), backup)) {
+            result = new Restore(cluster.client(), OPEN, RestoreOptions.FULL, progress)
+                    .run(opener.open(List.of(backup.toString())));
+        } catch (IOException e) {
+            throw new BenchFailure("The backup cannot be read: " + e.getMessage(), e);
+        }
+        double seconds = (System.nanoTime() - from) / 1e9;
+        progress.accept("comparing");
+        int wrong = before.differences(DataPrint.of(data, cluster.addresses()));
+        List<Variant> variants = new ArrayList<>(saved);
+        Variant ours = variants.get(0);
+        variants.set(0, new Variant(ours.name(), ours.seconds(), ours.keys(), ours.idle(), ours.busy(), wrong));
+        return new TransferReport(
+                "backup of " + layout.shards() + " shards under load",
+                variants,
+                List.of(String.format(
+                        Locale.ROOT,
+                        "restored into %d shards: %d keys in %.1f s, %.0f keys/s; of %d keys %d differ",
+                        restoredShards,
+                        result.restored(),
+                        seconds,
+                        result.restored() / seconds,
+                        data.keys(),
+                        wrong)));
+    }
+}

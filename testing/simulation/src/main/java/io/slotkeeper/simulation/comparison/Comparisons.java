@@ -1,0 +1,100 @@
+package io.slotkeeper.simulation.comparison;
+
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.simulation.scenario.DeltaDebugging;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/** The schedules of many seeds, several at a time: most of the time they wait for servers. */
+public final class Comparisons {
+    private static final int MOST_RUNS = 40;
+    private static final int REPEATS = 3;
+    private static final long LONGEST_NANOS = 120_000_000_000L;
+
+    private final Comparison comparison;
+    private final AtomicReference<Comparison.Difference> found = new AtomicReference<>();
+    private final List<Comparison.Difference> races = new CopyOnWriteArrayList<>();
+
+    /** With servers of this binary. */
+    public Comparisons(RedisBinary binary) {
+        this.comparison = new Comparison(binary);
+    }
+
+    /**
+     * Takes the seeds of a range until one shows a difference, and does so in {@value #REPEATS} more runs.
+     *
+     * @param atOnce how many clusters run side by side
+     * @param done hears how many are done, from any thread
+     * @return the shortest schedule that was found to differ, in at most {@value #MOST_RUNS} further runs
+     * @throws InterruptedException if the thread is interrupted; the clusters end soon
+     */
+    public Optional<Comparison.Difference> run(long from, long count, int atOnce, LongConsumer done)
+            throws InterruptedException {
+        AtomicLong next = new AtomicLong(from);
+        AtomicLong finished = new AtomicLong();
+        ExecutorService workers = Executors.newFixedThreadPool(atOnce);
+        try {
+            List<Future<?>> running = new ArrayList<>();
+            for (int i = 0; i < atOnce; i++) {
+                running.add(workers.submit(() -> {
+                    for (long seed = next.getAndIncrement();
+                            seed < from + count && found.get() == null;
+                            seed = next.getAndIncrement()) {
+                        comparison.run(Schedule.of(seed)).ifPresent(this::repeat);
+                        done.accept(finished.incrementAndGet());
+                    }
+                }));
+            }
+            for (Future<?> worker : running) {
+                worker.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a comparison failed: " + e.getCause(), e);
+        } finally {
+            next.set(from + count);
+            workers.shutdown();
+            workers.awaitTermination(1, TimeUnit.MINUTES);
+        }
+        return Optional.ofNullable(found.get()).map(this::shortest);
+    }
+
+    /** Servers that are given one schedule do not always end alike: what they did besides that which the simulator does. */
+    public List<Comparison.Difference> races() {
+        return List.copyOf(races);
+    }
+
+    private void repeat(Comparison.Difference difference) {
+        if (IntStream.range(0, REPEATS)
+                .anyMatch(run -> comparison.run(difference.schedule()).isEmpty())) {
+            races.add(difference);
+        } else {
+            found.compareAndSet(null, difference);
+        }
+    }
+
+    private Comparison.Difference shortest(Comparison.Difference first) {
+        long end = System.nanoTime() + LONGEST_NANOS;
+        int[] runs = {0};
+        AtomicReference<Comparison.Difference> shortest = new AtomicReference<>(first);
+        Schedule schedule = first.schedule();
+        DeltaDebugging.shortest(schedule.steps().subList(0, first.step()), steps -> {
+            Optional<Comparison.Difference> difference = runs[0]++ < MOST_RUNS && System.nanoTime() - end < 0
+                    ? comparison.run(schedule.with(steps))
+                    : Optional.empty();
+            difference.ifPresent(shortest::set);
+            return difference.isPresent();
+        });
+        return shortest.get();
+    }
+}

@@ -1,0 +1,68 @@
+package io.slotkeeper.simulation.comparison;
+
+import io.slotkeeper.local.RedisDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The dump and the append-only files of a server, and one copy of them that somebody keeps. */
+final class DataFiles {
+    private final Path directory;
+    private final Path copy;
+
+    DataFiles(Path directory) {
+        this.directory = directory;
+        this.copy = directory.resolveSibling(directory.getFileName() + "-copy");
+    }
+
+    void backUp() {
+        try {
+            if (Files.exists(copy)) {
+                RedisDirectory.deleteTree(copy);
+            }
+            copyData(directory, copy);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The data in " + directory + " cannot be copied", e);
+        }
+    }
+
+    /** Puts the copy in the place of the files; without one there are none. */
+    void restore() {
+        clear();
+        try {
+            if (Files.exists(copy)) {
+                copyData(copy, directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The data in " + copy + " cannot be put back", e);
+        }
+    }
+
+    void clear() {
+        RedisDirectory.deleteData(directory);
+    }
+
+    private static void copyData(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (Path root : RedisDirectory.data(from)) {
+            for (Path file : tree(root)) {
+                Path target = to.resolve(from.relativize(file));
+                if (Files.isDirectory(file)) {
+                    Files.createDirectories(target);
+                } else {
+                    Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+    }
+
+    private static List<Path> tree(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.toList();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.slotkeeper.simulation.comparison;
+
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.util.List;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** One server of {@link RealNodes}. */
+final class RealNode {
+    private static final String KEY_DELAY = "rdb-key-save-delay";
+    private static final String LONG_SECONDS = "999999999";
+    private static final String LONG_MICROS = "100000000";
+
+    private final RedisServer server;
+    private final RedisProbe probe;
+    private final DataFiles files;
+    private final String id;
+    private boolean stopped;
+
+    RealNode(RedisServer server) {
+        this.server = server;
+        this.probe = new RedisProbe(server.address());
+        this.files = new DataFiles(server.options().directory());
+        this.id = probe.nodeId();
+    }
+
+    RedisServer server() {
+        return server;
+    }
+
+    RedisProbe probe() {
+        return probe;
+    }
+
+    DataFiles files() {
+        return files;
+    }
+
+    String id() {
+        return id;
+    }
+
+    void meet(RealNode other) {
+        probe.command("CLUSTER", "MEET", other.server.address().getHost(), Integer.toString(other.server.port()));
+    }
+
+    /** Writes a key into a slot that it owns; into any if it owns none, which it refuses. */
+    void write(int number) {
+        int slot = Math.max(0, probe.myself().slots().set().nextSetBit(0));
+        probe.command("SET", "{" + HashTags.forSlot(slot) + "}" + number, "");
+    }
+
+    NodeAction.Condition condition() {
+        if (!server.isAlive()) {
+            return NodeAction.Condition.DOWN;
+        }
+        return stopped ? NodeAction.Condition.STOPPED : NodeAction.Condition.RUNNING;
+    }
+
+    void stop(boolean stop) {
+        stopped = stop;
+        if (stop) {
+            server.sigstop();
+        } else {
+            server.sigcont();
+        }
+    }
+
+    /** Copies begin when they are not held back, and take long for each key when they are stalled. */
+    void copies(boolean held, boolean stalled) {
+        probe.command("CONFIG", "SET", KEY_DELAY, stalled ? LONG_MICROS : "0");
+        probe.command("CONFIG", "SET", "repl-diskless-sync-delay", held ? LONG_SECONDS : "0");
+        if (!stalled && probe.info("rdb_bgsave_in_progress").equals("1")) {
+            // The process that sends the copy keeps its delay, and before Redis 7.2 the replicas' connections open.
+            children().forEach(ProcessHandle::destroyForcibly);
+            probe.command("CLIENT", "KILL", "TYPE", "replica");
+        }
+    }
+
+    /** At once, also when its copies are stalled. */
+    void save() {
+        String delay = probe.config(KEY_DELAY);
+        probe.command("CONFIG", "SET", KEY_DELAY, "0");
+        try {
+            probe.command("SAVE");
+        } finally {
+            probe.command("CONFIG", "SET", KEY_DELAY, delay);
+        }
+    }
+
+    /** With its child: one that is stalled would keep its connections open for minutes. */
+    void kill() {
+        List<ProcessHandle> children = children();
+        server.close();
+        children.forEach(ProcessHandle::destroyForcibly);
+        probe.close();
+    }
+
+    private List<ProcessHandle> children() {
+        return ProcessHandle.of(server.pid()).stream()
+                .flatMap(ProcessHandle::children)
+                .toList();
+    }
+
+    /** With a password that the primary does not take, the link breaks and does not come back. */
+    void loginToPrimary(String password) {
+        probe.command("CONFIG", "SET", "masterauth", password);
+        try {
+            probe.command("CLIENT", "KILL", "TYPE", "master");
+        } catch (JedisException e) {
+            // It has no such connection.
+        }
+    }
+}

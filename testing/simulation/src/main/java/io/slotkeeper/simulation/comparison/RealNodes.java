@@ -1,0 +1,207 @@
+package io.slotkeeper.simulation.comparison;
+
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.ListedNode;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Real servers, with the settings that Slotkeeper gives them. In the order of their ids, which decides ties between them. */
+final class RealNodes implements Nodes {
+    private static final long POLL_NANOS = 5_000_000;
+
+    private final LocalRedisGroup group;
+    private final Layout layout;
+    private final List<RealNode> nodes = new ArrayList<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+
+    private RealNodes(LocalRedisGroup group, Layout layout) {
+        this.group = group;
+        this.layout = layout;
+        group.servers().stream()
+                .map(RealNode::new)
+                .sorted(Comparator.comparing(RealNode::id))
+                .forEach(nodes::add);
+        nodes.forEach(node -> numbers.put(node.id(), numbers.size()));
+    }
+
+    /** Starts the servers; {@link #look} tells when they have found each other. */
+    static RealNodes start(RedisBinary binary, Layout layout) {
+        // Nothing but what the schedule does is to move the offsets.
+        LocalRedisGroup group =
+                LocalRedisGroup.start(binary, layout.nodes(), options -> options.withPersistence(layout.appendOnly())
+                        .withLine("repl-ping-replica-period 3600"));
+        try {
+            RealNodes nodes = new RealNodes(group, layout);
+            nodes.form();
+            return nodes;
+        } catch (RuntimeException e) {
+            group.close();
+            throw e;
+        }
+    }
+
+    private void form() {
+        for (int i = 0; i < nodes.size(); i++) {
+            nodes.get(i).probe().command("CLUSTER", "SET-CONFIG-EPOCH", Integer.toString(i + 1));
+            nodes.get(i).copies(false, false);
+        }
+        for (RealNode one : nodes) {
+            nodes.stream().filter(other -> other != one).forEach(one::meet);
+        }
+        for (int shard = 0; shard < layout.shards(); shard++) {
+            List<String> words = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
+            IntStream.range(layout.firstSlot(shard), layout.firstSlot(shard + 1))
+                    .forEach(slot -> words.add(Integer.toString(slot)));
+            nodes.get(shard).probe().command(words.toArray(String[]::new));
+        }
+        for (int i = layout.shards(); i < nodes.size(); i++) {
+            follow(nodes.get(i), nodes.get(i % layout.shards()));
+        }
+    }
+
+    /** As soon as it has heard of that primary. */
+    private static void follow(RealNode replica, RealNode primary) {
+        while (replica.probe().clusterNodes().stream()
+                .noneMatch(
+                        view -> view.id().equals(primary.id()) && view.slots().count() > 0)) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        replica.probe().command("CLUSTER", "REPLICATE", primary.id());
+    }
+
+    @Override
+    public boolean take(Step step, int number) {
+        RealNode node = nodes.get(step.node());
+        boolean alone =
+                step.action() == NodeAction.MEET && nodes.get(step.other()).condition() != NodeAction.Condition.RUNNING;
+        if (step.action().condition() != node.condition() || alone) {
+            return false;
+        }
+        try {
+            take(step, node, number);
+            return true;
+        } catch (JedisDataException e) {
+            // The node refuses it: that is the answer.
+            return false;
+        }
+    }
+
+    private void take(Step step, RealNode node, int number) {
+        switch (step.action()) {
+            case WRITE -> node.write(number);
+            case SAVE -> node.save();
+            case BACK_UP -> node.files().backUp();
+            case KILL -> node.kill();
+            case START -> node.server().start();
+            case START_OLD -> {
+                node.files().restore();
+                node.server().start();
+            }
+            case START_EMPTY -> {
+                node.files().clear();
+                node.server().start();
+            }
+            case REPLICATE ->
+                node.probe()
+                        .command("CLUSTER", "REPLICATE", nodes.get(step.other()).id());
+            case TAKE_OVER -> node.probe().command("CLUSTER", "FAILOVER", "TAKEOVER");
+            case FORGET ->
+                node.probe()
+                        .command("CLUSTER", "FORGET", nodes.get(step.other()).id());
+            case MEET -> node.meet(nodes.get(step.other()));
+            case STOP -> node.stop(true);
+            case CONTINUE -> node.stop(false);
+            case HOLD_COPIES -> node.copies(true, false);
+            case STALL_COPIES -> node.copies(false, true);
+            case ALLOW_COPIES -> node.copies(false, false);
+            case BREAK_LINK -> node.loginToPrimary("wrong");
+            case MEND_LINK -> node.loginToPrimary("");
+        }
+    }
+
+    @Override
+    public List<Optional<ServerState>> look() {
+        return nodes.stream().map(this::look).toList();
+    }
+
+    private Optional<ServerState> look(RealNode node) {
+        if (node.condition() != NodeAction.Condition.RUNNING) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(state(node));
+        } catch (JedisException e) {
+            // Not there yet, loading, writing files or shaking hands: whoever looks will look again.
+            return Optional.empty();
+        }
+    }
+
+    private ServerState state(RealNode node) {
+        RedisProbe probe = node.probe();
+        Info info = Info.of((String) probe.command("INFO"));
+        List<ListedNode> views = probe.clusterNodes();
+        if (views.stream().anyMatch(view -> !numbers.containsKey(view.id()))) {
+            throw new JedisException("shaking hands");
+        }
+        if (info.isRewriting()) {
+            throw new JedisException("writing its files");
+        }
+        Map<Integer, String> known = new HashMap<>();
+        views.forEach(view -> known.put(numbers.get(view.id()), known(view)));
+        ListedNode self = views.stream().filter(ListedNode::myself).findFirst().orElseThrow();
+        return new ServerState(
+                self.primaryId().map(numbers::get).map(OptionalInt::of).orElse(OptionalInt.empty()),
+                info.replicas(),
+                info.link(),
+                info.history(),
+                writes(probe),
+                self.configEpoch(),
+                known,
+                owners(views));
+    }
+
+    private String known(ListedNode view) {
+        NodeAction.Condition condition = nodes.get(numbers.get(view.id())).condition();
+        // A link to a stopped node is made anew from time to time.
+        boolean linked = view.linkUp() || view.myself() || condition == NodeAction.Condition.STOPPED;
+        return (linked ? "" : "?") + (condition == NodeAction.Condition.RUNNING && !view.primary() ? "r" : "");
+    }
+
+    private List<Integer> owners(List<ListedNode> views) {
+        return IntStream.range(0, layout.shards())
+                .map(shard -> views.stream()
+                        .filter(view -> view.slots().contains(layout.firstSlot(shard)))
+                        .mapToInt(view -> numbers.get(view.id()))
+                        .findFirst()
+                        .orElse(-1))
+                .boxed()
+                .toList();
+    }
+
+    private static SortedSet<Integer> writes(RedisProbe probe) {
+        SortedSet<Integer> writes = new TreeSet<>();
+        for (Object key : (List<?>) probe.command("KEYS", "*")) {
+            writes.add(Integer.parseInt(((String) key).substring(((String) key).indexOf('}') + 1)));
+        }
+        return writes;
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(node -> node.probe().close());
+        group.close();
+    }
+}

@@ -1,0 +1,67 @@
+package io.slotkeeper.simulation.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.local.RedisBinary;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The simulator's nodes do what real ones do. {@code slotkeeper bench compare} runs more of it. */
+class ComparisonIT {
+    private static final long FIXED = 8;
+
+    /** The first of others than the fixed ones, and how many. */
+    private static final long FIRST = Long.getLong("slotkeeper.seed", 0);
+
+    private static final long COUNT = Long.getLong("slotkeeper.seeds", FIXED);
+    private static final int AT_ONCE = 4;
+
+    /** The server of this machine, or the one that is named, and the embedded one. */
+    static Stream<RedisBinary> binaries() {
+        RedisBinary found = RedisBinary.find();
+        boolean named = !System.getProperty(RedisBinary.PROPERTY, "").isEmpty();
+        return named || found.origin() == RedisBinary.Origin.EMBEDDED
+                ? Stream.of(found)
+                : Stream.of(found, RedisBinary.embedded());
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void simulatedNodesDoWhatServersDo(RedisBinary binary) throws InterruptedException {
+        Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, AT_ONCE, done -> {});
+        assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
+    }
+
+    /** A replica that is stopped reads what its primary has sent, also when that one has died since. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void soDoesAReplicaThatWasStoppedUntilItsPrimaryHadDied(RedisBinary binary) {
+        List<Step> steps = List.of(
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.STOP, 1, 0),
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.KILL, 0, 0),
+                new Step(NodeAction.CONTINUE, 1, 0));
+
+        assertThat(new Comparison(binary).run(new Schedule(0, new Layout(2, 1, false), steps)))
+                .isEmpty();
+    }
+
+    /** The first replica that connects would give it a new history, whatever it began with. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void soDoesAPrimaryThatStartsFromItsDumpWhileNoReplicaConnects(RedisBinary binary) {
+        List<Step> steps = List.of(
+                new Step(NodeAction.WRITE, 0, 0),
+                new Step(NodeAction.SAVE, 0, 0),
+                new Step(NodeAction.KILL, 1, 0),
+                new Step(NodeAction.KILL, 0, 0),
+                new Step(NodeAction.START, 0, 0));
+
+        assertThat(new Comparison(binary).run(new Schedule(0, new Layout(2, 1, false), steps)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,134 @@
+package io.slotkeeper.system;
+
+import static io.vertx.redis.client.Request.cmd;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.client.Resend;
+import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.vertx.FollowingRedis;
+import io.slotkeeper.client.vertx.OutcomeUnknownException;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
+
+/** What the adapters for Jedis and Vert.x send again of commands that block, and of batches. */
+class AdapterRetriesIT extends AdaptersAtAShard {
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void closeClients() {
+        vertx.close().await();
+    }
+
+    @Test
+    void aPopOfJedisLeavesNoEndedConnectionInThePoolOfADemotedNode() {
+        try (RedisClusterClient redis = jedis(slots, Resend.NOTHING)) {
+            Future<List<String>> job = CompletableFuture.supplyAsync(() -> redis.blpop(0, "jobs"));
+            awaitInfo(primary, "blocked_clients", "1");
+
+            promoteReplica();
+            run(replica, "LPUSH", "jobs", "one");
+
+            assertThat(job).succeedsWithin(SOON).isEqualTo(List.of("jobs", "one"));
+            assertThat(redis.incr("count")).isOne();
+        }
+    }
+
+    @Test
+    void aPopOfVertxFollowsASwitchoverHoweverLongItHasWaited() {
+        Duration patience = Duration.ofSeconds(2);
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withPatience(patience));
+        Future<String> job = text(redis.send(cmd(Command.BLPOP, "jobs", 0)));
+        awaitInfo(primary, "blocked_clients", "1");
+        assertThat(job).failsWithin(patience).withThrowableOfType(TimeoutException.class);
+        // With a newer map than that of its first attempt, the second one comes at once.
+        coordinator.skipTo(inMap(primary), inMap(replica));
+
+        promoteReplica();
+        run(replica, "LPUSH", "jobs", "one");
+
+        assertThat(job).succeedsWithin(SOON).isEqualTo("[jobs, one]");
+    }
+
+    @Test
+    void aBatchFollowsARedirection() {
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT);
+        promoteReplica();
+        cluster.awaitHealthy(SOON);
+
+        assertThat(text(redis.batch(List.of(cmd(Command.INCR, "count"), cmd(Command.INCR, "count")))))
+                .succeedsWithin(SOON)
+                .isEqualTo("[1, 2]");
+    }
+
+    @Test
+    void aBatchOfWhichOnlyReadsHaveRunWaitsForTheEndOfAFence() {
+        fence(true);
+        Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(SOON))
+                .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
+        try (Jedis node = new Jedis(primary.address())) {
+            Await.until(SOON, () -> "a refusal", () -> node.info("errorstats").contains("NOREPLICAS"));
+        }
+
+        fence(false);
+
+        assertThat(answers).succeedsWithin(SOON).isEqualTo("[0, 1]");
+    }
+
+    @Test
+    void aBatchIsNotSentAgainWhenAWriteOfItHasRun() {
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withResend(Resend.EVERYTHING));
+        Request refused = cmd(Command.EVAL, "return redis.error_reply('TRYAGAIN later')", 1, "count");
+
+        assertUnknown(text(redis.batch(List.of(cmd(Command.INCR, "count"), refused))));
+        assertThat(text(redis.send(cmd(Command.GET, "count"))))
+                .succeedsWithin(SOON)
+                .isEqualTo("1");
+    }
+
+    @Test
+    void theOutcomeOfABatchWhoseConnectionEndsIsUnknown() {
+        Future<String> answers = text(
+                redis(RetryPolicy.DEFAULT).batch(List.of(cmd(Command.BLPOP, "jobs", 0), cmd(Command.LLEN, "jobs"))));
+        awaitInfo(primary, "blocked_clients", "1");
+
+        run(primary, "CLIENT", "KILL", "TYPE", "normal");
+
+        assertUnknown(answers);
+    }
+
+    @Test
+    void aClosedClientOfVertxSendsNothingAnyMore() {
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT);
+        redis.close().await();
+
+        assertThat(text(redis.send(cmd(Command.INCR, "count"))))
+                .failsWithin(SOON)
+                .withThrowableThat()
+                .withMessageContaining("closed");
+        assertThat(run(primary, "EXISTS", "count")).isEqualTo(0L);
+    }
+
+    private static void assertUnknown(Future<String> answers) {
+        assertThat(answers).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+    }
+
+    private FollowingRedis redis(RetryPolicy policy) {
+        return FollowingRedis.create(
+                vertx, slots, new RedisOptions().setConnectionString("redis://" + primary.address()), policy);
+    }
+
+    private static Future<String> text(io.vertx.core.Future<?> answer) {
+        return answer.map(Object::toString).toCompletionStage().toCompletableFuture();
+    }
+}

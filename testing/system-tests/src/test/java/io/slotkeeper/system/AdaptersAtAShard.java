@@ -1,0 +1,120 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.Resend;
+import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import redis.clients.jedis.RedisClusterClient;
+
+/** The adapters at a primary and its replica, where the test decides what the nodes do and what the coordinator tells of it. */
+abstract class AdaptersAtAShard {
+    static final Duration SOON = Duration.ofSeconds(20);
+
+    static NativeCluster cluster;
+
+    RedisServer primary;
+    RedisServer replica;
+    ScriptedCoordinator coordinator;
+    SlotMapSubscription slots;
+
+    @BeforeAll
+    static void start() {
+        cluster = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofMinutes(1));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void subscribe() throws InterruptedException {
+        cluster.awaitHealthy(SOON);
+        primary = cluster.primaryOf(0);
+        replica = cluster.servers().get(1 - cluster.servers().indexOf(primary));
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            node.command("CONFIG", "RESETSTAT");
+            node.command("FLUSHALL");
+            Await.until(SOON, () -> "an empty replica", () -> node.command("WAIT", "1", "200")
+                    .equals(1L));
+        }
+        coordinator = new ScriptedCoordinator(inMap(primary), inMap(replica));
+        slots = SlotMapSubscription.to(Coordinators.at(coordinator.address()));
+        assertThat(slots.awaitMap(SOON).shards()).hasSize(1);
+    }
+
+    @AfterEach
+    void unsubscribe() {
+        fence(false);
+        slots.close();
+        coordinator.close();
+    }
+
+    void promoteReplica() {
+        try (RedisProbe node = new RedisProbe(replica.address())) {
+            node.command("CLUSTER", "FAILOVER", "TAKEOVER");
+        }
+    }
+
+    void assumeShardChannels() {
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            assumeThat(node.info("redis_version"))
+                    .as("a Redis that knows SSUBSCRIBE")
+                    .doesNotStartWith("6.");
+        }
+    }
+
+    RedisClusterClient jedis(SlotMapSubscription following, Resend resend) {
+        return JedisAdapter.following(following, Set.of(primary.address()))
+                .withPolicy(RetryPolicy.DEFAULT.withResend(resend))
+                .builder()
+                .build();
+    }
+
+    static String inMap(RedisServer server) {
+        try (RedisProbe node = new RedisProbe(server.address())) {
+            return ScriptedCoordinator.node(node.nodeId(), server.address());
+        }
+    }
+
+    /** The nodes first; the map follows when they agree. */
+    void switchOver() {
+        promoteReplica();
+        cluster.awaitHealthy(SOON);
+        coordinator.skipTo(inMap(replica), inMap(primary));
+        Await.until(
+                SOON,
+                () -> "the new map",
+                () -> slots.primaryOf("k").orElseThrow().port() == replica.port());
+    }
+
+    void fence(boolean on) {
+        run(primary, "CONFIG", "SET", "min-replicas-to-write", on ? "9" : "0");
+    }
+
+    static Object run(RedisServer server, String... command) {
+        try (RedisProbe node = new RedisProbe(server.address())) {
+            return node.command(command);
+        }
+    }
+
+    static void awaitInfo(RedisServer server, String field, String value) {
+        try (RedisProbe node = new RedisProbe(server.address())) {
+            Await.until(SOON, () -> field + " to be " + value, () -> value.equals(node.info(field)));
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package io.slotkeeper.system;
+
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The nodes of a {@link SystemCluster} and their agents, one JVM for every agent or for all. The node with index i has agent {@code a(i+1)}.
+ */
+final class AgentJvms implements AutoCloseable {
+    /** With a young generation as large as a coordinator's, the agent would collect all of its heap again and again. */
+    private static final List<String> HEAP = List.of("-Xmx48m");
+
+    private final SystemOptions options;
+    private final Path logs;
+    private final LocalRedisGroup redis;
+    private final Supplier<String> seeds;
+    private final Map<String, JavaProcess> jvms = new TreeMap<>();
+    private final Map<String, RedisServer> servers = new TreeMap<>();
+    private final Map<String, RedisServer> added = new TreeMap<>();
+
+    /**
+     * Starts none yet.
+     *
+     * @param seeds where agents look for coordinators
+     */
+    AgentJvms(SystemOptions options, Path logs, LocalRedisGroup redis, Supplier<String> seeds) {
+        this.options = options;
+        this.logs = logs;
+        this.redis = redis;
+        this.seeds = seeds;
+    }
+
+    /** Starts all. */
+    void start() {
+        if (options.agentsApart()) {
+            for (int i = 0; i < options.nodes(); i++) {
+                start(enlist(i), redis.server(i));
+            }
+        } else {
+            startIn(words -> JavaProcess.together(logs.resolve("agents.log"), heapOf(options.nodes()), words));
+        }
+    }
+
+    /** Starts all in one JVM, which is made from the words of them all. */
+    void startIn(Function<List<String>, JavaProcess> jvm) {
+        List<String> all = new ArrayList<>();
+        for (int i = 0; i < options.nodes(); i++) {
+            all.addAll(words(enlist(i), i, nodeWords(redis.server(i))));
+        }
+        JavaProcess together = jvm.apply(all);
+        servers.keySet().forEach(name -> jvms.put(name, together));
+    }
+
+    /** Takes a node among {@link #servers}, and returns the name of its agent. */
+    private String enlist(int index) {
+        String name = "a" + (index + 1);
+        servers.put(name, redis.server(index));
+        return name;
+    }
+
+    private void start(String name, RedisServer server) {
+        startExtra(name, name, nodeWords(server));
+    }
+
+    /** Starts one more agent; its end is the end of the cluster as well. */
+    JavaProcess startExtra(String name, String logName, List<String> words) {
+        JavaProcess started = JavaProcess.slotkeeper(
+                options.release(),
+                options.places().enter(name),
+                logs.resolve(logName + ".log"),
+                HEAP,
+                words(name, jvms.size(), words));
+        jvms.put(logName, started);
+        return started;
+    }
+
+    /** Starts more agents, in one JVM; each has words of its own. */
+    void startExtras(String logName, Map<String, List<String>> wordsByName) {
+        List<String> all = new ArrayList<>();
+        int index = jvms.size();
+        for (String name : new TreeSet<>(wordsByName.keySet())) {
+            all.addAll(words(name, index++, wordsByName.get(name)));
+        }
+        JavaProcess together = JavaProcess.together(logs.resolve(logName + ".log"), heapOf(wordsByName.size()), all);
+        wordsByName.keySet().forEach(name -> jvms.put(name, together));
+    }
+
+    private static List<String> heapOf(int agents) {
+        return List.of("-Xmx" + (32 + 16 * agents) + "m");
+    }
+
+    /** Starts more nodes, whose agents share a JVM; they are in no shard. Not among {@link #servers}. */
+    void addNodes(String... names) {
+        startExtras(
+                "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeWords(startNode(name)))));
+    }
+
+    private RedisServer startNode(String name) {
+        int port = FreePorts.reserve();
+        RedisServer server = new RedisServer(
+                options.binary(),
+                options.redisOptions()
+                        .apply(RedisServerOptions.in(redis.directory().resolve("redis-" + port), port)));
+        added.put(name, server);
+        return server.start().awaitAnswering(SystemCluster.SOON);
+    }
+
+    void startMissing() {
+        jvms.values().stream().distinct().filter(agent -> !agent.isAlive()).forEach(JavaProcess::start);
+        servers.values().stream().filter(server -> !server.isAlive()).forEach(RedisServer::start);
+    }
+
+    void takePrecedence() {
+        jvms.values().stream().distinct().forEach(JavaProcess::takePrecedence);
+    }
+
+    /** Restarts one as another release, with more words than it had at first. */
+    void replace(String name, Release release, List<String> more) {
+        get(name).replaceBy(release, HEAP, more);
+        // Until they miss the one before, the coordinators call all well.
+        get(name).awaitOutput("agent " + name + " runs", SystemCluster.SOON);
+    }
+
+    /** Where an agent finds its node. */
+    private List<String> nodeWords(RedisServer server) {
+        List<String> words = new ArrayList<>();
+        if (options.overSockets()) {
+            words.add("--redis=unix:" + server.options().endpoint().unixSocket().orElseThrow());
+            words.add("--announce=" + server.address());
+        } else {
+            words.add("--redis=" + server.address());
+        }
+        options.password().ifPresent(secret -> words.add("--redis-password-file=" + secretFile(secret)));
+        options.tls()
+                .ifPresent(files -> words.addAll(List.of(
+                        "--redis-tls",
+                        "--redis-ca-file=" + files.authority(),
+                        "--redis-cert-file=" + files.certificate(),
+                        "--redis-key-file=" + files.key())));
+        return words;
+    }
+
+    private List<String> words(String name, int index, List<String> words) {
+        List<String> all = new ArrayList<>(List.of(
+                "agent",
+                "--name=" + name,
+                "--host=" + options.places().address(name),
+                "--zone=z" + (index % 2),
+                "--cluster-port=" + FreePorts.reserve(),
+                "--seeds=" + seeds.get()));
+        all.addAll(options.agentFlags());
+        all.addAll(words);
+        return all;
+    }
+
+    /** Writes the file from which all agents read the password of their nodes, also while they run. */
+    Path secretFile(String secret) {
+        try {
+            return Files.writeString(redis.directory().resolve("redis-password"), secret);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no password file", e);
+        }
+    }
+
+    JavaProcess get(String name) {
+        return jvms.get(name);
+    }
+
+    /** Agents whose nodes the cluster was started with. */
+    Set<String> names() {
+        return servers.keySet();
+    }
+
+    /** Their nodes. */
+    List<RedisServer> servers() {
+        return List.copyOf(servers.values());
+    }
+
+    /** The node of an agent. */
+    RedisServer server(String agent) {
+        return servers.getOrDefault(agent, added.get(agent));
+    }
+
+    /** Kills a node and its agent, and starts both where nothing has listened before: as a pod that comes back with another address. */
+    void move(String name) {
+        RedisServer before = servers.get(name);
+        RedisServerOptions.Endpoint endpoint = before.options().endpoint();
+        before.close();
+        jvms.remove(name).close();
+        RedisServer after = new RedisServer(
+                before.binary(),
+                before.options()
+                        .withEndpoint(new RedisServerOptions.Endpoint(
+                                endpoint.bind(), FreePorts.reserve(), endpoint.unixSocket(), endpoint.enter())));
+        servers.put(name, after);
+        after.start().awaitAnswering(SystemCluster.SOON);
+        start(name, after);
+    }
+
+    /** Stops all nodes and agents, and starts them with their data at new addresses. The old addresses drop packets. */
+    void readdressAll() {
+        TestNetwork network = options.places().network().orElseThrow();
+        names().forEach(name -> jvms.remove(name).close());
+        servers.values().forEach(RedisServer::stop);
+        servers.replaceAll((name, before) ->
+                new RedisServer(before.binary(), before.options().withHost(network.readdress(name))));
+        servers.forEach((name, server) -> start(name, server.start().awaitAnswering(SystemCluster.SOON)));
+    }
+
+    /** Kills the node if it runs, deletes its data and starts it at once, with other options from now on. */
+    RedisServer restartEmpty(String agent, UnaryOperator<RedisServerOptions> change) {
+        return reconfigure(agent, change).restartEmpty();
+    }
+
+    /** Kills the node of an agent and changes how it is started. Its files stay. */
+    RedisServer reconfigure(String agent, UnaryOperator<RedisServerOptions> change) {
+        RedisServer before = servers.get(agent);
+        before.close();
+        RedisServer after = new RedisServer(before.binary(), change.apply(before.options()));
+        servers.put(agent, after);
+        return after;
+    }
+
+    /** Ends the agents only: nobody takes the end of a node for a crash once the coordinators have ended too. */
+    @Override
+    public void close() {
+        jvms.values().forEach(JavaProcess::close);
+    }
+
+    void closeNodes() {
+        servers.values().forEach(RedisServer::close);
+        servers.values().forEach(server -> FreePorts.release(server.port()));
+        added.values().forEach(RedisServer::close);
+        added.values().forEach(server -> FreePorts.release(server.port()));
+        redis.close();
+    }
+}

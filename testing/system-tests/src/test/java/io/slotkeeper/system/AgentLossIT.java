@@ -1,0 +1,88 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.WriteLoad;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Agents die or hang while their nodes are well: nothing may happen to the nodes. */
+@OnSharedCluster
+class AgentLossIT {
+    private static final Duration QUIET = Duration.ofSeconds(10);
+    /** An agent calls a node hung that has not answered for so long, whatever its process does. */
+    private static final Duration BUSY_AFTER = Duration.ofSeconds(15);
+    /** A heartbeat and a half: after it the agent has asked its silent node. */
+    private static final Duration ASKED = Duration.ofMillis(150);
+
+    @Test
+    void lostAgentsCauseNoFailoverAndComeBack(SystemCluster cluster) {
+        String killedOfPrimary = cluster.primary("s1");
+        String killedOfReplica = cluster.replicas("s2").get(0);
+        String frozen = cluster.primary("s3");
+        JsonNode map = cluster.rest().get("/v1/slots");
+        long entries = cluster.historyEnd();
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            cluster.agent(killedOfPrimary).kill9();
+            cluster.agent(killedOfReplica).kill9();
+            cluster.agent(frozen).freeze();
+
+            for (String shard : List.of("s1", "s2", "s3")) {
+                cluster.awaitHistory(entries, shard, "DECISION_NOTED", "AGENT_LOST");
+                awaitFinding(cluster, shard);
+            }
+            Await.throughout(QUIET, () -> {
+                assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
+                load.awaitMore(1, SystemCluster.SOON);
+            });
+            assertNothingLost(cluster, load.stop());
+        }
+        try (WriteLoad load = cluster.load(2)) {
+            cluster.agent(frozen).thaw();
+            cluster.heal();
+            load.awaitMore(100, SystemCluster.SOON);
+            // Its node may have been replaced meanwhile, so that agent may fence it until it has heard more.
+            assertNothingLost(cluster, load.stop(), "NOREPLICAS");
+        }
+        assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
+        cluster.awaitHistory(entries, "s1", "DECISION_NOTED", "RECOVERED");
+    }
+
+    /** The silence that it finds when it goes on is its own. */
+    @Test
+    void anAgentThatWasStoppedWithAnOpenQuestionDoesNotTakeItsNodeForHung(SystemCluster cluster) {
+        String primary = cluster.primary("s2");
+        JsonNode map = cluster.rest().get("/v1/slots");
+        cluster.server(primary).sigstop();
+        Await.pass(System.nanoTime(), ASKED);
+        cluster.agent(primary).freeze();
+        cluster.server(primary).sigcont();
+        try (WriteLoad load = cluster.load(2)) {
+            Await.pass(System.nanoTime(), BUSY_AFTER.plusMillis(500));
+            cluster.agent(primary).thaw();
+            Await.throughout(Duration.ofSeconds(5), () -> {
+                assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
+                load.awaitMore(1, SystemCluster.SOON);
+            });
+            assertNothingLost(cluster, load.stop(), "NOREPLICAS");
+        }
+    }
+
+    private static void assertNothingLost(SystemCluster cluster, History history, String... allowed) {
+        System.out.println("Writes: " + history.blockedMillis() + " " + history.errors());
+        assertThat(history.errors().keySet()).isSubsetOf(allowed);
+        assertThat(new HistoryChecker(cluster.addresses()).check(history).clean())
+                .isTrue();
+    }
+
+    private static void awaitFinding(SystemCluster cluster, String shard) {
+        Await.asserted(SystemCluster.SOON, () -> assertThat(
+                        cluster.shard(shard).path("findings").findValuesAsText("code"))
+                .contains("AGENT_LOST"));
+    }
+}

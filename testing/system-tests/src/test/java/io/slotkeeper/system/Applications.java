@@ -1,0 +1,246 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.Resend;
+import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.vertx.FollowingRedis;
+import io.slotkeeper.testkit.Gaps;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.RedisAPI;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Response;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.ValueOperations;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+
+/** One application for each client library that has an adapter; each writes, and reads back what it wrote, on all shards. */
+final class Applications implements AutoCloseable {
+    /** Writes go again when they may: the application's choice, without which it would hear of those that a crash cut off. */
+    private static final RetryPolicy POLICY =
+            RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(20)).withResend(Resend.REPEATABLE);
+
+    private static final int THREADS = 3;
+    /** More than a pool has connections: 8 in Jedis, 6 in Vert.x. */
+    private static final int CROWD = 12;
+    /** Longer than any gap that a test allows: no thread is to be freed by a timeout. */
+    private static final int JEDIS_TIMEOUT_MILLIS = 60_000;
+
+    private static final int KEYS = 100;
+    private static final Duration PAUSE = Duration.ofMillis(5);
+
+    private final int threads;
+    private final Map<String, Gaps> running = new LinkedHashMap<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+    /** How an application uses its client. */
+    private interface Client {
+        void set(String key, String value) throws Exception;
+
+        String get(String key) throws Exception;
+    }
+
+    private Applications(int threads) {
+        this.threads = threads;
+    }
+
+    static Applications start(SystemCluster cluster) {
+        return start(cluster, coordinatorOf(cluster));
+    }
+
+    /** With so many threads that some wait for a connection when a node does not answer. */
+    static Applications crowded(SystemCluster cluster) {
+        return start(cluster, coordinatorOf(cluster), CROWD);
+    }
+
+    private static String coordinatorOf(SystemCluster cluster) {
+        return "http://127.0.0.1:" + cluster.httpPort();
+    }
+
+    /** With a coordinator that may be no such thing. Returns when every application has had some hundred answers. */
+    static Applications start(SystemCluster cluster, String coordinator) {
+        return start(cluster, coordinator, THREADS);
+    }
+
+    private static Applications start(SystemCluster cluster, String coordinator, int threads) {
+        Applications all = new Applications(threads);
+        try {
+            all.startAll(cluster, coordinator);
+            return all;
+        } catch (RuntimeException | AssertionError e) {
+            all.close();
+            throw e;
+        }
+    }
+
+    private void startAll(SystemCluster cluster, String coordinator) {
+        Coordinators coordinators = Coordinators.at(coordinator);
+        Set<HostAndPort> nodes = Set.copyOf(cluster.addresses());
+        HostAndPort first = cluster.addresses().get(0);
+        run("Jedis", jedis(follow(coordinators), nodes));
+        run("Lettuce", lettuce(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
+        run("Vert.x", vertx(follow(coordinators), "redis://" + first));
+        run("Spring", spring(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
+        running.forEach((name, gaps) ->
+                Await.until(SystemCluster.SOON, () -> name + " at work: " + gaps.errors(), () -> gaps.answers() > 300));
+    }
+
+    /** Each is an application of its own. */
+    private SlotMapSubscription follow(Coordinators coordinators) {
+        return open(SlotMapSubscription.to(coordinators));
+    }
+
+    private Client jedis(SlotMapSubscription slots, Set<HostAndPort> nodes) {
+        RedisClusterClient jedis = open(JedisAdapter.following(slots, nodes)
+                .withConfig(DefaultJedisClientConfig.builder()
+                        .timeoutMillis(JEDIS_TIMEOUT_MILLIS)
+                        .build())
+                .withPolicy(POLICY)
+                .builder()
+                .build());
+        return new Client() {
+            @Override
+            public void set(String key, String value) {
+                jedis.set(key, value);
+            }
+
+            @Override
+            public String get(String key) {
+                return jedis.get(key);
+            }
+        };
+    }
+
+    private Client lettuce(SlotMapSubscription slots, RedisURI node) {
+        FollowingClusterClient client = open(FollowingClusterClient.create(slots, List.of(node), POLICY));
+        RedisAdvancedClusterCommands<String, String> lettuce = client.connect().sync();
+        return new Client() {
+            @Override
+            public void set(String key, String value) {
+                lettuce.set(key, value);
+            }
+
+            @Override
+            public String get(String key) {
+                return lettuce.get(key);
+            }
+        };
+    }
+
+    /** As docs/clients.md has it. */
+    private Client spring(SlotMapSubscription slots, RedisURI node) {
+        LettuceConnectionFactory connections =
+                new LettuceConnectionFactory(
+                        new RedisClusterConfiguration(List.of(node.getHost() + ":" + node.getPort()))) {
+                    @Override
+                    protected AbstractRedisClient createClient() {
+                        return FollowingClusterClient.create(slots, List.of(node), POLICY);
+                    }
+                };
+        connections.afterPropertiesSet();
+        connections.start();
+        open(connections::destroy);
+        ValueOperations<String, String> redis = new StringRedisTemplate(connections).opsForValue();
+        return new Client() {
+            @Override
+            public void set(String key, String value) {
+                redis.set(key, value);
+            }
+
+            @Override
+            public String get(String key) {
+                return redis.get(key);
+            }
+        };
+    }
+
+    private Client vertx(SlotMapSubscription slots, String node) {
+        Vertx vertx = Vertx.vertx();
+        open(() -> await(vertx.close()));
+        RedisAPI redis =
+                RedisAPI.api(FollowingRedis.create(vertx, slots, new RedisOptions().setConnectionString(node), POLICY));
+        return new Client() {
+            @Override
+            public void set(String key, String value) throws Exception {
+                await(redis.set(List.of(key, value)));
+            }
+
+            @Override
+            public String get(String key) throws Exception {
+                Response answer = await(redis.get(key));
+                return answer == null ? null : answer.toString();
+            }
+        };
+    }
+
+    private static <T> T await(Future<T> future) throws Exception {
+        return future.toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+
+    private <T extends AutoCloseable> T open(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private void run(String name, Client client) {
+        running.put(name, open(Gaps.start(threads, PAUSE.multipliedBy(threads / THREADS), (thread, number) -> {
+            String key = name + ":" + thread + ":" + number % KEYS;
+            client.set(key, Long.toString(number));
+            // The last write before a crash can be lost: Redis answers before it replicates.
+            String before = number < KEYS ? null : Long.toString(number - KEYS);
+            assertThat(client.get(key)).as(key).isIn(Long.toString(number), before);
+        })));
+    }
+
+    /** Waits until every thread has had another answer. */
+    void awaitAnswers() {
+        long now = System.nanoTime();
+        running.forEach((name, gaps) -> Await.until(
+                SystemCluster.SOON,
+                () -> "a thread of " + name + " has no answer for " + gaps.longest() + "; " + gaps.errors(),
+                () -> gaps.haveAllAnswersSince(now)));
+    }
+
+    /** Does damage, and looks at what each application noticed. */
+    void judge(String fault, Duration longest, Runnable damage) {
+        running.values().forEach(Gaps::reset);
+        damage.run();
+        running.forEach((name, gaps) -> {
+            System.out.printf(
+                    "%s, %s: no answer for %d ms%n", fault, name, gaps.longest().toMillis());
+            assertThat(gaps.errors()).as("%s: errors of %s", fault, name).isEmpty();
+            assertThat(gaps.longest()).as("%s: gap of %s", fault, name).isLessThan(longest);
+        });
+    }
+
+    @Override
+    public void close() {
+        while (!resources.isEmpty()) {
+            try {
+                resources.pop().close();
+            } catch (Exception e) {
+                throw new IllegalStateException("a client does not close", e);
+            }
+        }
+    }
+}

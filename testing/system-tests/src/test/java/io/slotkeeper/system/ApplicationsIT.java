@@ -1,0 +1,278 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.Node;
+import io.slotkeeper.client.SlotMap;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.params.ClientKillParams;
+import redis.clients.jedis.params.ClientKillParams.SkipMe;
+
+/**
+ * Applications with the adapters write and read while primaries are killed, frozen and replaced: none of them hears of it. All clients run
+ * at once, against the same faults.
+ */
+@OnSharedCluster
+class ApplicationsIT {
+    /** For a busy machine; docs/clients.md has what a quiet one does. */
+    private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
+
+    private static final Pattern READS_OR_WRITES = Pattern.compile("^id=(\\d+) .* cmd=(?:get|set) ");
+
+    private static final Pattern GETS = Pattern.compile("cmdstat_get:calls=(\\d+)");
+
+    @Test
+    void noApplicationHearsOfACrash(SystemCluster cluster) {
+        try (Applications applications = Applications.start(cluster)) {
+            for (String shard : List.of("s1", "s2", "s3")) {
+                applications.judge("kill -9 of the primary of " + shard, LONGEST_GAP, () -> {
+                    cluster.server(cluster.primary(shard)).kill9();
+                    cluster.heal();
+                });
+            }
+        }
+    }
+
+    /** A firewall, a proxy or the node's {@code timeout} ends them in good health, unlike a crash with an orderly end. */
+    @Test
+    void noApplicationHearsOfConnectionsThatEnd(SystemCluster cluster) {
+        try (Applications applications = Applications.start(cluster)) {
+            applications.judge("connections that end", LONGEST_GAP, () -> {
+                for (String shard : List.of("s1", "s2", "s3")) {
+                    endConnections(cluster.server(cluster.primary(shard)).address());
+                }
+            });
+        }
+    }
+
+    /** Those of the applications, which do nothing but read and write. */
+    private static void endConnections(HostAndPort node) {
+        AtomicLong ended = new AtomicLong();
+        try (Jedis jedis = new Jedis(node)) {
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "only " + ended + " connections to end at " + node,
+                    () -> ended.addAndGet(endThoseOfNow(jedis)) >= 20);
+        }
+    }
+
+    private static long endThoseOfNow(Jedis jedis) {
+        return jedis.clientList()
+                .lines()
+                .map(READS_OR_WRITES::matcher)
+                .filter(Matcher::find)
+                .mapToLong(client -> jedis.clientKill(
+                        new ClientKillParams().id(client.group(1)).skipMe(SkipMe.YES)))
+                .sum();
+    }
+
+    /** Each thread that is refused has a connection of the pool, and needs one to try again. */
+    @Test
+    void threadsThatAreRefusedDoNotWaitForEachOthersConnections(SystemCluster cluster) {
+        int threads = 2 * ConnectionPoolConfig.DEFAULT_MAX_TOTAL;
+        String refusal =
+                "if redis.call('INCR', KEYS[1]) < 50 then return redis.error_reply('TRYAGAIN later') end return 1";
+        ExecutorService application = Executors.newFixedThreadPool(threads);
+        try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
+                RedisClusterClient redis = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .builder()
+                        .build()) {
+            List<Future<Object>> answers = IntStream.range(0, threads)
+                    .mapToObj(i -> application.submit(() -> redis.eval(refusal, 1, "refusals")))
+                    .toList();
+
+            answers.forEach(answer -> assertThat(answer)
+                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .isEqualTo(1L));
+            redis.del("refusals");
+        } finally {
+            application.shutdownNow();
+        }
+    }
+
+    @Test
+    void noApplicationHearsOfASwitchover(SystemCluster cluster) {
+        try (Applications applications = Applications.start(cluster)) {
+            applications.judge("switchover", LONGEST_GAP, () -> {
+                Promote.bySwitchover(cluster.rest(), "s1");
+                cluster.heal();
+            });
+        }
+    }
+
+    /** One is of another cluster, and one is a node of Redis: clients find the nodes as they do without an adapter. */
+    @Test
+    void applicationsWorkWithoutACoordinatorOfTheirCluster(SystemCluster cluster) {
+        int nobody = FreePorts.reserve();
+        try (ScriptedCoordinator stranger = ScriptedCoordinator.ofAnotherCluster(nobody);
+                Applications applications = Applications.start(
+                        cluster,
+                        stranger.address() + ","
+                                + cluster.server(cluster.primary("s1")).address())) {
+            applications.judge("coordinators of others", LONGEST_GAP, () -> Promote.bySwitchover(cluster.rest(), "s3"));
+        } finally {
+            FreePorts.release(nobody);
+        }
+    }
+
+    /** The agent kills the frozen process, and until then every thread that asked it waits. */
+    @Test
+    void noApplicationHearsOfAPrimaryThatHangs(SystemCluster cluster) {
+        try (Applications applications = Applications.start(cluster)) {
+            applications.judge("SIGSTOP of a primary", LONGEST_GAP.multipliedBy(2), () -> {
+                long entries = cluster.historyEnd();
+                cluster.server(cluster.primary("s2")).sigstop();
+                cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
+                cluster.heal();
+            });
+        }
+    }
+
+    /** As on a host that is cut off: no connection breaks, and new ones get no answer. */
+    @Test
+    void noThreadStaysWithAPrimaryThatWasReplacedInSilence(SystemCluster cluster) {
+        String primary = cluster.primary("s1");
+        try (Applications applications = Applications.crowded(cluster)) {
+            applications.judge(
+                    "a silent primary", LONGEST_GAP.multipliedBy(4), () -> silence(cluster, primary, applications));
+        }
+    }
+
+    /** As when the host had a coordinator too. How long it takes is up to the start of that. */
+    @Test
+    void noThreadStaysWithAPrimaryThatFellSilentWhileNoMapWasPushed(SystemCluster cluster) {
+        String primary = cluster.primary("s1");
+        try (Applications applications = Applications.crowded(cluster)) {
+            cluster.coordinator().kill9();
+            applications.awaitAnswers();
+            silence(cluster, primary, applications);
+        }
+    }
+
+    /** Until it is replaced, and every thread has an answer. */
+    private static void silence(SystemCluster cluster, String primary, Applications applications) {
+        cluster.agent(primary).freeze();
+        cluster.server(primary).sigstop();
+        try {
+            cluster.coordinators().startMissing();
+            cluster.awaitCoordinator();
+            Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
+                    .equals(primary));
+            applications.awaitAnswers();
+        } finally {
+            cluster.server(primary).kill9();
+            cluster.agent(primary).thaw();
+        }
+    }
+
+    /** When its slot moves, and when its node dies. */
+    @Test
+    void shardChannelsFollowTheirSlot(SystemCluster cluster) {
+        try (RedisProbe node = cluster.probe(cluster.primary("s1"))) {
+            assumeThat(node.info("redis_version"))
+                    .as("a Redis that knows SSUBSCRIBE")
+                    .doesNotStartWith("6.");
+        }
+        try (ShardChannel channel = ShardChannel.open(cluster, HashTags.forSlot(1))) {
+            channel.awaitMessages("at first");
+            assertThat(cluster.cli("move", "--slots=1", "--to=s2").code()).isZero();
+            channel.awaitMessages("after a move");
+            cluster.server(cluster.primary("s2")).kill9();
+            channel.awaitMessages("after a crash");
+            cluster.heal();
+            assertThat(cluster.cli("move", "--slots=1", "--to=s1").code()).isZero();
+            channel.awaitMessages("back again");
+            channel.assertEnds();
+        }
+    }
+
+    @Test
+    void readsGoToTheReplicaInTheZone(SystemCluster cluster) throws InterruptedException {
+        String key = "{" + HashTags.forSlot(0) + "}read";
+        String replica = cluster.replicas("s1").get(0);
+        String zone = cluster.rest().get("/v1/nodes/" + replica).path("zone").asText();
+        try (ReplicaReaders readers = new ReplicaReaders(cluster, zone)) {
+            try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
+                primary.command("SET", key, "1");
+                primary.command("WAIT", "1", "0");
+            }
+            readers.reads().forEach((client, read) -> {
+                long before = reads(cluster, replica);
+                for (int i = 0; i < 10; i++) {
+                    assertThat(read.apply(key)).as(client).isEqualTo("1");
+                }
+                assertThat(reads(cluster, replica) - before)
+                        .as("reads of %s at the replica", client)
+                        .isEqualTo(10);
+            });
+            cluster.server(replica).sigstop();
+            // Lettuce hands a reset of the connection to the first one, and keeps the others for the next connection.
+            Future<String> first = readers.beginWithLettuce(key);
+            Future<String> second = readers.beginWithLettuce(key);
+            cluster.server(replica).kill9();
+            assertThat(List.of(first, second)).allSatisfy(read -> assertThat(read)
+                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .isEqualTo("1"));
+            readers.reads().forEach((client, read) -> assertThat(read.apply(key))
+                    .as("%s without the replica", client)
+                    .isEqualTo("1"));
+        }
+    }
+
+    /** How often a node has run GET. */
+    private static long reads(SystemCluster cluster, String agent) {
+        try (Jedis jedis = new Jedis(cluster.server(agent).address())) {
+            Matcher calls = GETS.matcher(jedis.info("commandstats"));
+            return calls.find() ? Long.parseLong(calls.group(1)) : 0;
+        }
+    }
+
+    @Test
+    void theMapOfTheLibraryIsThatOfTheCluster(SystemCluster cluster) throws InterruptedException {
+        int nobody = FreePorts.reserve();
+        List<Long> versions = new CopyOnWriteArrayList<>();
+        try (SlotMapSubscription slots =
+                SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + nobody, "127.0.0.1:" + cluster.httpPort()))) {
+            SlotMap first = slots.awaitMap(SystemCluster.SOON);
+            slots.addListener(map -> versions.add(map.version()));
+            Promote.bySwitchover(cluster.rest(), "s1");
+            long last = cluster.version();
+            Await.until(SystemCluster.SOON, () -> "version " + last + " in " + versions, () -> versions.contains(last));
+            AtomicInteger expected = new AtomicInteger((int) first.version());
+            assertThat(versions).isNotEmpty().allMatch(version -> version == expected.incrementAndGet());
+            for (String key : List.of("a", "b", "{user1}.cart")) {
+                assertThat(slots.primaryOf(key).map(Node::id))
+                        .contains(cluster.rest()
+                                .get("/v1/keys/" + key.replace("{", "%7B").replace("}", "%7D"))
+                                .path("primary")
+                                .path("id")
+                                .asText());
+            }
+        } finally {
+            FreePorts.release(nobody);
+        }
+    }
+}

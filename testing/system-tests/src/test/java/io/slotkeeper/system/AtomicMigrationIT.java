@@ -1,0 +1,75 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.system.MigrationIT.Pair;
+import io.slotkeeper.system.MigrationIT.Victim;
+import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.check.CheckingClient;
+import io.slotkeeper.testkit.check.SlotData;
+import io.slotkeeper.testkit.check.StrayKeys;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Servers move whole slots by themselves ({@code --migrate-atomic}), whatever dies meanwhile. Needs a server that can, Valkey 9 or Redis 8.4:
+ * name its binary by {@code -Dslotkeeper.redis.binary}.
+ */
+class AtomicMigrationIT {
+    private static final int KEYS_PER_SLOT = 100;
+    /** A move of so many keys is over by then, mostly. */
+    private static final int LASTS_MILLIS = 900;
+
+    private static SystemCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        assumeTrue(
+                RedisBinary.find().movesSlots(), "this server cannot move slots by itself; Valkey 9 and Redis 8.4 can");
+        cluster = SystemCluster.start(SystemOptions.of("atomic", 3, 1).withCoordinatorFlags("--migrate-atomic"));
+    }
+
+    @AfterAll
+    static void end() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.slotkeeper.system.MigrationIT#deaths")
+    void noKeyIsLostByADeathInTheMiddle(Victim victim) {
+        long seed = System.nanoTime();
+        Pair pair = MigrationIT.pair(cluster);
+        MigrationIT.empty(cluster, pair.from());
+        try (SlotData data = new SlotData(cluster.addresses()).fill("k", MigrationIT.slots(), KEYS_PER_SLOT, seed);
+                CheckingClient client =
+                        new CheckingClient(cluster.addresses(), Login.NONE).start(2, MigrationIT.slots(), 300, seed)) {
+            Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
+            long id = MigrationIT.move(cluster, pair.to(), 0);
+            int millis = new Random(seed).nextInt(LASTS_MILLIS);
+            long moment = System.nanoTime() + millis * 1_000_000L;
+            Await.until(SystemCluster.SOON, () -> "", () -> System.nanoTime() - moment >= 0);
+            victim.kill(cluster, pair);
+            if (victim == Victim.LEADER) {
+                cluster.restartCoordinator();
+                cluster.awaitCoordinator();
+            }
+            cluster.heal();
+            MigrationIT.awaitDone(cluster, id);
+            client.stop();
+            System.out.println(victim + " after " + millis + " ms: " + client);
+            assertThat(client.wrong()).as(client.toString()).isEmpty();
+            assertThat(client.unexpected()).as(client.toString()).isEmpty();
+            assertThat(data.differences()).isEmpty();
+            assertThat(StrayKeys.count(cluster.addresses())).isZero();
+            MigrationIT.assertClosed(cluster);
+        }
+        Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
+    }
+}

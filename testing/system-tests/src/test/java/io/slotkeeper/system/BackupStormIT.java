@@ -1,0 +1,40 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A cluster is saved, emptied and restored, while slots move and hosts fail. */
+class BackupStormIT {
+    /** So many keys in each slot that moves take some seconds to restore. */
+    private static final int KEYS_IN_A_SLOT = 100;
+
+    @Test
+    void allKeysAreBack() throws IOException {
+        try (Storm storm = new Storm("backup-storm", MigrationIT.slots())) {
+            storm.fill("many", KEYS_IN_A_SLOT);
+            storm.blow(round -> {
+                Path shelf = storm.cluster().scratch().resolve("backups");
+                run(storm, round, "backup", "--to=" + shelf, "--keep=1", "--throttle=5M");
+                storm.empty();
+                run(storm, round, "restore", shelf.toString());
+                storm.assertAllThere();
+            });
+        }
+    }
+
+    private static void run(Storm storm, int round, String... words) {
+        CompletableFuture<CommandResult> running =
+                CompletableFuture.supplyAsync(() -> storm.cluster().cli(words));
+        // A full node ends a restore, and neither command begins without a coordinator.
+        storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY|.*LEADER");
+        storm.cluster().heal();
+        CommandResult result = running.join();
+        System.out.println(result);
+        assertThat(result.code()).as(result.toString()).isZero();
+        storm.awaitOperations();
+    }
+}

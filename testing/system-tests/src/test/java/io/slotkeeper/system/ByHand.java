@@ -1,0 +1,73 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.testkit.RedisProbe;
+import java.util.ArrayList;
+import java.util.List;
+import redis.clients.jedis.HostAndPort;
+
+/** What a resharding tool does between the primaries of two shards, behind Slotkeeper's back. */
+final class ByHand implements AutoCloseable {
+    private static final int KEYS_AT_ONCE = 10;
+
+    private final RedisProbe source;
+    private final RedisProbe target;
+    private final HostAndPort to;
+
+    ByHand(SystemCluster cluster, String from, String to) {
+        this.source = cluster.probe(cluster.primary(from));
+        this.target = cluster.probe(cluster.primary(to));
+        this.to = cluster.server(cluster.primary(to)).address();
+    }
+
+    /** Opens a slot, moves so many of its keys, and gives up. */
+    void begin(int slot, int keys) {
+        String number = Integer.toString(slot);
+        target.command("CLUSTER", "SETSLOT", number, "IMPORTING", source.nodeId());
+        source.command("CLUSTER", "SETSLOT", number, "MIGRATING", target.nodeId());
+        migrate(keys(source, slot, keys));
+    }
+
+    /** The same, and both nodes lose their marks at once. */
+    void strand(int slot, int keys) {
+        begin(slot, keys);
+        source.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
+        target.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
+    }
+
+    /** Moves a slot with all of its keys. */
+    void move(int slot) {
+        begin(slot, KEYS_AT_ONCE);
+        for (List<String> keys = keys(source, slot, KEYS_AT_ONCE);
+                !keys.isEmpty();
+                keys = keys(source, slot, KEYS_AT_ONCE)) {
+            migrate(keys);
+        }
+        target.command("CLUSTER", "SETSLOT", Integer.toString(slot), "NODE", target.nodeId());
+        source.command("CLUSTER", "SETSLOT", Integer.toString(slot), "NODE", target.nodeId());
+    }
+
+    private void migrate(List<String> keys) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        List<String> words = new ArrayList<>(
+                List.of("MIGRATE", to.getHost(), Integer.toString(to.getPort()), "", "0", "5000", "KEYS"));
+        words.addAll(keys);
+        assertThat(source.command(words.toArray(String[]::new))).isEqualTo("OK");
+    }
+
+    /** Some keys that a node holds of a slot. */
+    static List<String> keys(RedisProbe node, int slot, int most) {
+        List<?> keys =
+                (List<?>) node.command("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most));
+        return keys.stream().map(String.class::cast).toList();
+    }
+
+    @Override
+    public void close() {
+        source.close();
+        target.close();
+    }
+}

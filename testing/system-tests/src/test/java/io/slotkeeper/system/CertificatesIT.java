@@ -1,0 +1,122 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.bus.access.ClusterFiles;
+import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.WriteLoad;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three coordinators and two agents that know each other by certificates. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(PrintLogs.class)
+class CertificatesIT implements PrintLogs.Source {
+    private static final int DAYS = 30;
+    private static final long THREE_LEASES_NANOS = 3_000_000_000L;
+
+    private SystemCluster cluster;
+    private ClusterFiles coordinator;
+    private ClusterFiles agent;
+    private ClusterFiles foreign;
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        try (Authority own = Authority.in(directory.resolve("own"));
+                Authority other = Authority.in(directory.resolve("other"))) {
+            coordinator = own.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
+            agent = own.issue("a", ClusterRole.AGENT, List.of(), DAYS);
+            foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
+        }
+        cluster = SystemCluster.start(SystemOptions.of("certificates", 1, 1)
+                .withAgentsApart()
+                .withCoordinators(3)
+                .withCoordinatorFlags(flags(coordinator))
+                .withAgentFlags(flags(agent)));
+    }
+
+    private static String[] flags(ClusterFiles files) {
+        return new String[] {
+            "--cluster-ca-file=" + files.authority(),
+            "--cluster-cert-file=" + files.certificate(),
+            "--cluster-key-file=" + files.key()
+        };
+    }
+
+    @AfterAll
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    /** An agent has a port for members and one for other agents. Its third is for Redis nodes, which have no such certificates, and takes keys only. */
+    @Test
+    void everyPortAsksForTheRightCertificate() {
+        assumeTrue(OpenPorts.areTold(), "only Linux tells which ports a process has open");
+        List<Integer> logs = new ArrayList<>();
+        List<Integer> guarded = new ArrayList<>();
+        for (String id : cluster.coordinatorIds()) {
+            List<Integer> own = cluster.coordinators().guardedPorts(id);
+            Set<Integer> documented = new TreeSet<>(cluster.coordinators().openPorts(id));
+            documented.addAll(own);
+            assertThat(OpenPorts.of(cluster.coordinator(id).pid())).as(id).isEqualTo(documented);
+            guarded.addAll(own);
+            logs.add(own.get(own.size() - 1));
+        }
+        for (String name : List.of("a1", "a2")) {
+            Set<Integer> own = OpenPorts.of(cluster.agent(name).pid());
+            Set<Integer> secured = Visitor.with(agent, ClusterRole.AGENT).letInAt(own);
+            assertThat(own).as(name).hasSize(3);
+            assertThat(secured).as(name).hasSize(2);
+            own.removeAll(secured);
+            assertThat(own).as(name).noneMatch(Visitor::isServedAt);
+            guarded.addAll(secured);
+        }
+        assertThat(Visitor.withNothing().letInAt(guarded)).as("without any").isEmpty();
+        assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
+                .as("with another authority's")
+                .isEmpty();
+        assertThat(Visitor.with(agent, ClusterRole.AGENT).letInAt(logs))
+                .as("with an agent's")
+                .isEmpty();
+        assertThat(Visitor.with(coordinator, ClusterRole.COORDINATOR).letInAt(guarded))
+                .as("with a coordinator's")
+                .containsExactlyInAnyOrderElementsOf(guarded);
+    }
+
+    /** First the agents ask each other whether the primary may go on, then the coordinators find each other again and give orders. */
+    @Test
+    void servesWithoutCoordinatorsAndFailsOverWithThem() {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            cluster.coordinatorIds().forEach(id -> cluster.coordinator(id).terminateForcibly());
+            long gone = System.nanoTime();
+            Await.until(SystemCluster.SOON, () -> "three leases", () -> System.nanoTime() - gone > THREE_LEASES_NANOS);
+            load.awaitAckSentAfter(System.nanoTime(), slot -> true, SystemCluster.SOON);
+            cluster.heal();
+            long killed = cluster.server(cluster.primary("s1")).kill9();
+            load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
+            cluster.heal();
+            HistoryChecker.Report report = new HistoryChecker(cluster.addresses(), cluster.login()).check(load.stop());
+            assertThat(report.unreadable()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Somebody sets the clock of every node, by an hour, forwards and back. */
+@Tag("faults")
+class ClockStepIT {
+    private static final Duration STEP = Duration.ofHours(1);
+    /** Longer than leases, detection and the time within which the processes notice. */
+    private static final Duration LONG_ENOUGH = Duration.ofSeconds(5);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void nothingIsDecidedByTheWallClock() {
+        Optional<WallClock> found = WallClock.in(directory);
+        assumeThat(found).as("libfaketime; install the package faketime").isPresent();
+        WallClock clock = found.orElseThrow();
+        SystemOptions options =
+                SystemOptions.of("clock", 1, 1).withBinary(clock.redis()).inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options)) {
+            ClusterChecks.assertUndisturbed(cluster, () -> {
+                for (Duration ahead : new Duration[] {STEP, STEP.negated(), Duration.ZERO}) {
+                    clock.set(ahead);
+                    Await.pass(System.nanoTime(), LONG_ENOUGH);
+                }
+            });
+        }
+    }
+}

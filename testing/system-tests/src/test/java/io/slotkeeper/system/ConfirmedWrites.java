@@ -1,0 +1,155 @@
+package io.slotkeeper.system;
+
+import io.slotkeeper.local.HashTags;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisAskDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisRedirectionException;
+
+/**
+ * Makes, changes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
+ * write right after a change of owner is what tells a target that has lost keys from one that never had any.
+ */
+final class ConfirmedWrites {
+    private static final int TIMEOUT_MILLIS = 400;
+    private static final int WAIT_MILLIS = 50;
+    private static final long PACE_NANOS = 2_000_000;
+    private static final int REDIRECTIONS = 3;
+    /** Beyond so many keys the oldest is deleted. */
+    private static final int KEPT = 600;
+
+    private final Random random = StormSeed.random("writes");
+    private final Map<HostAndPort, Jedis> connections = new HashMap<>();
+    private final List<String> present = new ArrayList<>();
+    /** Confirmed elements of each present list. A push that comes late makes none shorter, and brings none back. */
+    private final Map<String, Long> lengths = new HashMap<>();
+
+    private final List<String> deleted = new ArrayList<>();
+    private final List<HostAndPort> nodes;
+    private final List<Integer> slots;
+    private final int replicas;
+    private long made;
+    private boolean mayComeBack;
+    private volatile boolean writing;
+    private Thread writer;
+
+    ConfirmedWrites(List<HostAndPort> nodes, List<Integer> slots, int replicas) {
+        this.nodes = nodes;
+        this.slots = slots;
+        this.replicas = replicas;
+    }
+
+    void start() {
+        deleted.clear();
+        mayComeBack = false;
+        writing = true;
+        writer = new Thread(this::write, "confirmed-writes");
+        writer.setDaemon(true);
+        writer.start();
+    }
+
+    /** Also when it is not running. */
+    void stop() {
+        writing = false;
+        Await.until(SystemCluster.SOON, () -> "the writer's end", () -> writer == null || !writer.isAlive());
+    }
+
+    /** Until the next start. */
+    void letDeletedKeysComeBack() {
+        mayComeBack = true;
+    }
+
+    /** Once it has stopped. */
+    List<String> differencesAt(List<HostAndPort> members) {
+        List<String> differences = new ArrayList<>();
+        try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
+            for (String key : present) {
+                long length = cluster.llen(key);
+                if (length < lengths.get(key)) {
+                    differences.add(key + " has " + length + " of " + lengths.get(key) + " elements");
+                }
+            }
+            deleted.stream()
+                    .filter(key -> !mayComeBack && cluster.exists(key))
+                    .forEach(key -> differences.add(key + " is back"));
+        }
+        return differences;
+    }
+
+    private void write() {
+        while (writing) {
+            String key = "w" + made++ + "{" + HashTags.forSlot(slots.get(random.nextInt(slots.size()))) + "}";
+            if (isConfirmed(node -> node.rpush(key, "first"))) {
+                present.add(key);
+                lengths.put(key, 1L);
+                lengthen(present.get(random.nextInt(present.size())));
+            }
+            if (present.size() > KEPT) {
+                String oldest = present.remove(0);
+                lengths.remove(oldest);
+                if (isConfirmed(node -> node.del(oldest))) {
+                    deleted.add(oldest);
+                }
+            }
+            LockSupport.parkNanos(PACE_NANOS);
+        }
+        connections.values().forEach(Jedis::close);
+        connections.clear();
+    }
+
+    private void lengthen(String key) {
+        if (isConfirmed(node -> node.rpushx(key, "more"))) {
+            lengths.merge(key, 1L, Long::sum);
+        }
+    }
+
+    /** Begins at any node, so that those are asked too that have yet to hear of a change. */
+    private boolean isConfirmed(Consumer<Jedis> command) {
+        HostAndPort at = nodes.get(random.nextInt(nodes.size()));
+        boolean asking = false;
+        for (int i = 0; i <= REDIRECTIONS; i++) {
+            try {
+                Jedis node =
+                        connections.computeIfAbsent(at, to -> new Jedis(to.getHost(), to.getPort(), TIMEOUT_MILLIS));
+                if (asking) {
+                    node.asking();
+                }
+                command.accept(node);
+                return node.waitReplicas(replicas, WAIT_MILLIS) >= replicas;
+            } catch (JedisRedirectionException redirected) {
+                at = redirected.getTargetNode();
+                asking = redirected instanceof JedisAskDataException;
+            } catch (JedisException refused) {
+                hangUp(at);
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private void hangUp(HostAndPort at) {
+        Jedis node = connections.remove(at);
+        try {
+            if (node != null) {
+                node.close();
+            }
+        } catch (JedisException broken) {
+            // It is closed all the same.
+        }
+    }
+
+    @Override
+    public String toString() {
+        return present.size() + " confirmed keys, " + deleted.size() + " confirmed deletions";
+    }
+}

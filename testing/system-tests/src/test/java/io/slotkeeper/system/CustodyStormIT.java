@@ -1,0 +1,124 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A cluster is handed back and adopted again, and a setting is declared in between, each while a process fails. */
+class CustodyStormIT {
+    /** What Redis Cluster bears by itself without a loss. */
+    private static final List<StormFault> BEARABLE = List.of(
+            StormFault.REBOOT_OF_REPLICA,
+            StormFault.HANG_OF_REPLICA,
+            StormFault.FREEZE_OF_AGENT,
+            StormFault.HANG_UP,
+            StormFault.CRASH_OF_AGENT,
+            StormFault.CRASH_OF_AGENT_WITH_LEADER,
+            StormFault.FREEZE_OF_LEADER,
+            StormFault.STOP_OF_AGENT,
+            StormFault.STOP_OF_LEADER,
+            StormFault.SWITCHOVER_BY_HAND,
+            StormFault.PAUSE_BY_HAND,
+            StormFault.LONG_SCRIPT);
+
+    /** About as long as each command takes. */
+    private static final int LASTS_MILLIS = 400;
+
+    private static final String SETTING = "slowlog-max-len";
+
+    private Storm storm;
+    private SystemCluster cluster;
+
+    @Test
+    void nodesAreInTheHandsThatWereAskedFor() throws IOException {
+        try (Storm started = new Storm("custody-storm", MigrationIT.slots())) {
+            storm = started;
+            cluster = storm.cluster();
+            storm.blow(this::round);
+        }
+    }
+
+    private void round(int round) {
+        storm.age(storm.any(cluster.shards()), round);
+        String value = Integer.toString(1000 + round);
+        // A dump from before the release would leave the choice to people: a limit in docs/design/data.md.
+        despite(storm.anyFaultBut(".*FORGOTTEN|RESTART.*|REBOOT"), "settings", "set", SETTING, value);
+        cluster.heal();
+        awaitEverywhere(SETTING, value);
+        storm.assertAllThere();
+
+        despite(storm.any(BEARABLE), "release");
+        awaitPhase("observing");
+        awaitEverywhere("min-replicas-to-write", "0");
+        assertUnguarded();
+
+        despite(storm.any(BEARABLE), "adopt");
+        cluster.heal();
+        awaitEverywhere("cluster-replica-no-failover", "yes");
+        storm.assertAllThere();
+    }
+
+    /** The command is repeated until it has done what it is for. */
+    private void despite(StormFault fault, String... words) {
+        List<String> shards = storm.shuffled(cluster.shards());
+        Storm.Hosts hosts = storm.hosts(shards.get(0));
+        Storm.Hosts other = storm.hosts(shards.get(1));
+        System.out.println(Instant.now() + " " + fault + " of " + hosts + " while somebody says " + words[0]);
+        CompletableFuture<CommandResult> first = CompletableFuture.supplyAsync(
+                () -> {
+                    storm.passUpTo(LASTS_MILLIS);
+                    return cluster.cli(words);
+                },
+                task -> new Thread(task).start());
+        storm.passUpTo(LASTS_MILLIS);
+        storm.strike(fault, hosts, other);
+        cluster.startMissing();
+        if (first.join().code() != 0) {
+            Await.asserted(SystemCluster.START, () -> {
+                cluster.startMissing();
+                CommandResult result = cluster.cli(words);
+                assertThat(result.code() == 0 || result.err().contains("is in charge; there is nothing to adopt"))
+                        .as(result.toString())
+                        .isTrue();
+            });
+        }
+    }
+
+    private void awaitPhase(String phase) {
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            assertThat(cluster.rest().get("/v1/status").path("phase").asText()).isEqualTo(phase);
+        });
+    }
+
+    private void awaitEverywhere(String setting, String value) {
+        Await.asserted(SystemCluster.SOON, () -> {
+            for (String agent : cluster.agents().names()) {
+                try (RedisProbe node = cluster.probe(agent)) {
+                    assertThat(node.config(setting))
+                            .as("%s of %s", setting, agent)
+                            .isEqualTo(value);
+                }
+            }
+        });
+    }
+
+    /** An agent that still guards its primary fences it when the replicas' agents are silent. */
+    private void assertUnguarded() {
+        List<String> replicas = cluster.shards().stream()
+                .flatMap(shard -> cluster.replicas(shard).stream())
+                .toList();
+        replicas.forEach(agent -> cluster.agent(agent).freeze());
+        try {
+            Strikes.pass(6000);
+            awaitEverywhere("min-replicas-to-write", "0");
+        } finally {
+            replicas.forEach(agent -> cluster.agent(agent).thaw());
+        }
+    }
+}

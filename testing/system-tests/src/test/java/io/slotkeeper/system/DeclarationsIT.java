@@ -1,0 +1,161 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisAccessControlException;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** ACL users and settings are the same on every node, whatever happens to nodes. */
+@OnSharedCluster
+class DeclarationsIT {
+    @TempDir
+    Path temporary;
+
+    private static CommandRun run(SystemCluster cluster, String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.add("--coordinator=http://127.0.0.1:" + cluster.httpPort());
+        return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    private static boolean logsIn(SystemCluster cluster, String agent, String password) {
+        try (Jedis redis = new Jedis(
+                cluster.server(agent).address(),
+                DefaultJedisClientConfig.builder()
+                        .user("app")
+                        .password(password)
+                        .build())) {
+            return redis.ping().equals("PONG");
+        } catch (JedisAccessControlException | JedisConnectionException e) {
+            return false;
+        }
+    }
+
+    private static String setting(SystemCluster cluster, String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            return probe.config("maxclients");
+        }
+    }
+
+    private static boolean answers(SystemCluster cluster, String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            return Long.valueOf(42).equals(probe.command("FCALL_RO", "declared_answer", "0"));
+        } catch (JedisException e) {
+            return false;
+        }
+    }
+
+    private void everyShardHasTheFunctions(SystemCluster cluster, String primary) throws IOException {
+        Path library = Files.writeString(
+                temporary.resolve("library.lua"),
+                "#!lua name=declared\nredis.register_function{function_name='declared_answer', callback=function() return 42"
+                        + " end, flags={'no-writes'}}\n");
+        CommandRun set = run(cluster, "functions", "set", library.toString());
+        assertThat(set.out()).as(set.err()).contains("is the same on 6 nodes");
+        assertThat(cluster.shards()).allSatisfy(shard -> assertThat(answers(cluster, cluster.primary(shard)))
+                .as(shard)
+                .isTrue());
+        try (RedisProbe probe = cluster.probe(primary)) {
+            probe.command("FUNCTION", "DELETE", "declared");
+        }
+        Await.until(SystemCluster.SOON, () -> "the library again", () -> answers(cluster, primary));
+        assertThat(run(cluster, "functions", "list").out()).contains("declared");
+        assertThat(run(cluster, "functions", "remove", "declared").code()).isZero();
+        assertThat(answers(cluster, primary)).isFalse();
+    }
+
+    private void anAclFileIsImportedWholeOrNotAtAll(SystemCluster cluster, String agent) throws IOException {
+        String users = "\uFEFFuser default off\r\nuser app on >three ~* alldbs +@all\r\n";
+        Path file = Files.writeString(temporary.resolve("users.acl"), users + "user typo on +gte\r\n");
+        CommandRun refused = run(cluster, "users", "import", file.toString());
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("line 3", "+gte");
+
+        Files.writeString(file, users);
+        assertThat(run(cluster, "users", "import", file.toString(), "--dry-run").out())
+                .contains("Would declare 1 user: app");
+        assertThat(logsIn(cluster, agent, "three")).isFalse();
+
+        CommandRun imported = run(cluster, "users", "import", file.toString());
+        assertThat(imported.code()).as(imported.err()).isZero();
+        assertThat(imported.err()).contains("Skipping user 'default'");
+        assertThat(logsIn(cluster, agent, "three")).isTrue();
+        assertThat(logsIn(cluster, agent, "two")).isFalse();
+    }
+
+    @Test
+    void everyNodeHasThemAlsoAfterARestartAndAChangeByHand(SystemCluster cluster) throws IOException {
+        Path first = Files.writeString(temporary.resolve("first"), "one\n");
+        Path second = Files.writeString(temporary.resolve("second"), "two\n");
+        List<String> agents = new ArrayList<>();
+        cluster.shards().forEach(shard -> {
+            agents.add(cluster.primary(shard));
+            agents.addAll(cluster.replicas(shard));
+        });
+        // Agents tell once a second that they can keep it.
+        Await.until(
+                SystemCluster.SOON,
+                () -> "a user that is declared",
+                () -> run(cluster, "users", "set", "app", "--rules=~app:* +@all", "--password-file=" + first)
+                                .code()
+                        == 0);
+        assertThat(run(cluster, "settings", "set", "maxclients", "4000").out()).contains("is the same on 6 nodes");
+        assertThat(agents).hasSize(6).allSatisfy(agent -> {
+            assertThat(logsIn(cluster, agent, "one")).as(agent).isTrue();
+            assertThat(setting(cluster, agent)).as(agent).isEqualTo("4000");
+        });
+
+        String killed = cluster.primary("s1");
+        String heir = cluster.replicas("s1").get(0);
+        cluster.server(killed).kill9();
+        Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s1")
+                .equals(heir));
+        assertThat(logsIn(cluster, heir, "one")).as("at the new primary").isTrue();
+        cluster.server(killed).start();
+        try (RedisProbe probe = cluster.probe(heir)) {
+            probe.command("ACL", "DELUSER", "app");
+            probe.command("CONFIG", "SET", "maxclients", "3000");
+        }
+        for (String agent : List.of(killed, heir)) {
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "user and setting at " + agent,
+                    () -> logsIn(cluster, agent, "one")
+                            && setting(cluster, agent).equals("4000"));
+        }
+        cluster.awaitHistory(0, "", "DECISION_NOTED", "CHANGED_BY_HAND");
+
+        assertThat(run(cluster, "users", "set", "app", "--password-file=" + second, "--overlap=1s")
+                        .code())
+                .isZero();
+        assertThat(logsIn(cluster, heir, "two")).isTrue();
+        assertThat(logsIn(cluster, heir, "one")).isFalse();
+        assertThat(run(cluster, "users", "list").out())
+                .contains("app", "~app:* +@all")
+                .doesNotContain("#");
+
+        if (RedisBinary.find().hasFunctions()) {
+            everyShardHasTheFunctions(cluster, heir);
+        }
+
+        anAclFileIsImportedWholeOrNotAtAll(cluster, heir);
+        assertThat(run(cluster, "settings", "set", "maxmemory", "4000").err()).contains("4000 bytes", "--force");
+
+        assertThat(run(cluster, "users", "remove", "app").code()).isZero();
+        assertThat(logsIn(cluster, heir, "three")).isFalse();
+        run(cluster, "settings", "set", "maxclients", "10000");
+        assertThat(run(cluster, "settings", "reset", "maxclients").code()).isZero();
+        assertThat(run(cluster, "settings", "list").out()).contains("No setting is declared");
+    }
+}

@@ -1,0 +1,284 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.WriteLoad;
+import io.slotkeeper.transfer.backup.LossWatch;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.node.NodeAccess;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A primary is killed and at once restarted without its data, or with old data: its replicas' data must survive. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(PrintLogs.class)
+class EmptyRestartIT implements PrintLogs.Source {
+    private static final Duration LONGER_THAN_A_SYNC = Duration.ofSeconds(7);
+    private static final String DEFAULT_DELAY = "5";
+
+    private SystemCluster cluster;
+
+    @BeforeAll
+    void start() {
+        cluster = SystemCluster.start(SystemOptions.of("empty", 2, 1));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @BeforeEach
+    void heal() {
+        cluster.heal();
+    }
+
+    @Test
+    void serves() {
+        ClusterChecks.assertServes(cluster, 2, 1);
+    }
+
+    /** Without its backlog a primary has another history than a replica that is cut off, as after a restart. */
+    @Test
+    void noPrimaryDropsItsBacklog() {
+        try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
+            Await.asserted(SystemCluster.SOON, () -> assertThat(primary.config("repl-backlog-ttl"))
+                    .isEqualTo("0"));
+        }
+    }
+
+    @Test
+    void underTheEyesOfTheCoordinator() {
+        History history = write();
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        cluster.agents().restartEmpty(primary, UnaryOperator.identity());
+        assertReplaced("s1", replica, history);
+    }
+
+    @Test
+    void beforeItsAgentAndAfterConfigRewrite() {
+        History history = write();
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        cluster.agent(primary).kill9();
+
+        cluster.agents()
+                .restartEmpty(primary, options -> options.withLine("repl-diskless-sync-delay 0")
+                        .withLine("min-replicas-to-write 0"))
+                .awaitAnswering(SystemCluster.SOON);
+
+        try (RedisProbe probe = cluster.probe(primary)) {
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                    .hasMessageContaining("NOREPLICAS"));
+        }
+        Await.asserted(SystemCluster.SOON, () -> assertThat(
+                        cluster.rest().get("/v1/status").path("text").asText())
+                .contains("has restarted while its agent is down"));
+        assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean()).isFalse();
+        cluster.startMissing();
+        assertReplaced("s1", replica, history);
+    }
+
+    @Test
+    void withoutTheSyncGuard() {
+        History history = write();
+        String primary = cluster.primary("s2");
+        String replica = cluster.replicas("s2").get(0);
+        restartUnguarded(primary, replica, UnaryOperator.identity());
+        assertReplaced("s2", replica, history);
+        // And with replication that does not wait for more replicas, as Redis 6.2 has it by default.
+        restartUnguarded(replica, primary, options -> options.withLine("repl-diskless-sync no"));
+        assertReplaced("s2", primary, history);
+        cluster.server(replica).close();
+        cluster.agents().restartEmpty(replica, options -> RedisServerOptions.in(options.directory(), options.port()));
+    }
+
+    /** Nothing protects a replica that is back before the primary's agent is: a wrong password keeps it away for so long. */
+    private void restartUnguarded(String primary, String replica, UnaryOperator<RedisServerOptions> change) {
+        try (RedisProbe follower = cluster.probe(replica)) {
+            follower.command("CONFIG", "SET", "masterauth", "not yet");
+            cluster.agents().restartEmpty(primary, options -> change.apply(options.withSyncGuard(false)));
+            Await.asserted(SystemCluster.SOON, () -> {
+                try (RedisProbe restarted = cluster.probe(primary)) {
+                    boolean held = restarted.config("repl-diskless-sync").equals("yes")
+                            && !restarted.config("repl-diskless-sync-delay").equals(DEFAULT_DELAY);
+                    assertThat(held || !restarted.role().primary())
+                            .as("holds copies back, or was replaced before its agent saw it")
+                            .isTrue();
+                }
+            });
+            follower.command("CONFIG", "SET", "masterauth", "");
+        }
+    }
+
+    /** Nor does a restore count on the primary meanwhile: what that takes goes with it. */
+    @Test
+    void whileTheCoordinatorIsDown() throws Exception {
+        History history = write();
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        long keys = keys(replica);
+        try (LossWatch restore = watchOfRestore()) {
+            cluster.coordinator().kill9();
+            cluster.agents().restartEmpty(primary, UnaryOperator.identity()).awaitAnswering(SystemCluster.SOON);
+            assertThat(keys(primary)).isZero();
+            FutureTask<SlotSet> lost = new FutureTask<>(restore::lost);
+            new Thread(lost, "restore").start();
+            Await.throughout(
+                    LONGER_THAN_A_SYNC,
+                    () -> assertThat(keys(replica)).as("keys of the replica").isEqualTo(keys));
+            assertThat(lost).isNotDone();
+            cluster.restartCoordinator();
+            assertReplaced("s1", replica, history);
+            assertThat(lost.get().stream()).contains(0).doesNotContain(16_383);
+        }
+    }
+
+    private LossWatch watchOfRestore() throws IOException {
+        CoordinatorClient client =
+                new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
+        return new LossWatch(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
+    }
+
+    /** By default Redis writes a dump now and then, and comes back with the last one. */
+    @Test
+    void fromAnOldDumpWhileTheCoordinatorIsDown() {
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        write();
+        try (RedisProbe probe = cluster.probe(primary)) {
+            assertThat(probe.command("SAVE")).isEqualTo("OK");
+        }
+        History history = write();
+        long keys = keys(replica);
+        cluster.coordinator().kill9();
+        cluster.server(primary).kill9();
+        cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
+        assertThat(keys(primary)).isPositive().isLessThan(keys);
+        try (RedisProbe probe = cluster.probe(primary)) {
+            // A node that has just started refuses writes by itself for a while.
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                    .hasMessageContaining("NOREPLICAS"));
+        }
+        cluster.restartCoordinator();
+        assertReplaced("s1", replica, history);
+    }
+
+    @Test
+    void fromAnOldDumpWhenNoReplicaHasMoreTheHistorySaysWhatIsLost() {
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        write();
+        long saved = keys(primary);
+        try (RedisProbe probe = cluster.probe(primary)) {
+            assertThat(probe.command("SAVE")).isEqualTo("OK");
+        }
+        write();
+        long before = cluster.historyEnd();
+        cluster.server(replica).kill9();
+        cluster.server(primary).kill9();
+        cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").toString()).contains("COPY_POSTPONED"));
+        cluster.agents().restartEmpty(replica, UnaryOperator.identity());
+
+        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(before))
+                .filteredOn(entry -> entry.path("code").asText().equals("PRIMARY_RESTARTED"))
+                .extracting(entry -> entry.path("text").asText())
+                .singleElement()
+                .asString()
+                .contains("It has " + saved + " keys, and had ", "are lost."));
+        cluster.heal();
+    }
+
+    /** It may hold more keys than there are by now: what was written since it died counts. */
+    @Test
+    void aFormerPrimaryWithAnOldDumpTakesNothingBack() {
+        assumeTrue(RedisBinary.find().hasFunctions(), "on Redis 6.2 nothing says that the dump is older");
+        String former = cluster.primary("s2");
+        String heir = cluster.replicas("s2").get(0);
+        write(600);
+        try (RedisProbe probe = cluster.probe(former)) {
+            assertThat(probe.command("SAVE")).isEqualTo("OK");
+            assertThat(probe.command("FLUSHALL")).isEqualTo("OK");
+        }
+        awaitReplicated();
+        cluster.server(former).kill9();
+        Await.asserted(
+                SystemCluster.SOON, () -> assertThat(cluster.primary("s2")).isEqualTo(heir));
+        History history = write(60);
+        cluster.server(former).restart().awaitAnswering(SystemCluster.SOON);
+        cluster.heal();
+        assertThat(cluster.primary("s2")).isEqualTo(heir);
+        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        assertThat(report.clean()).as(report.toString()).isTrue();
+        awaitReplicated();
+    }
+
+    private History write() {
+        History history = write(300);
+        awaitReplicated();
+        return history;
+    }
+
+    private History write(int count) {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(count, SystemCluster.SOON);
+            return load.stop();
+        }
+    }
+
+    private void awaitReplicated() {
+        for (String shard : cluster.shards()) {
+            String replica = cluster.replicas(shard).get(0);
+            Await.asserted(SystemCluster.SOON, () -> assertThat(keys(replica)).isEqualTo(keys(cluster.primary(shard))));
+        }
+    }
+
+    private void assertReplaced(String shard, String heir, History history) {
+        cluster.awaitCoordinator();
+        Await.until(
+                SystemCluster.SOON,
+                () -> heir + " as primary of " + shard + ": " + cluster.rest().get("/v1/status"),
+                () -> cluster.primary(shard).equals(heir));
+        cluster.heal();
+        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        assertThat(report.clean()).as(report.toString()).isTrue();
+        awaitReplicated();
+    }
+
+    private long keys(String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            return probe.dbSize();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** From Redis 7.2 on all nodes forget a primary for a minute, and its slots are nobody's to them. */
+class ForgottenOwnerIT {
+    @Test
+    void aSourceThatStartsFromAnOldDumpCostsTheOwnerNoKey() {
+        Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
+        assumeTrue(server.isPresent(), "no Valkey and no Redis 8 here; name one in " + RedisBinary.FURTHER);
+        SystemOptions options = SystemOptions.of("forgotten", 3, 0)
+                .withBinary(server.orElseThrow())
+                .inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options);
+                RedisProbe owner = cluster.probe(cluster.primary("s2"));
+                RedisProbe third = cluster.probe(cluster.primary("s3"))) {
+            String source = cluster.primary("s1");
+            long claim = moveAfterDump(cluster, source);
+
+            third.command("CLUSTER", "FORGET", owner.nodeId());
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(epochOf(owner)).isGreaterThan(claim));
+            killWhileItLacks(cluster.server(source), owner.nodeId());
+            cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
+            assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
+            try (RedisProbe restarted = cluster.probe(source)) {
+                Await.until(SystemCluster.SOON, () -> "the end of its claim", () -> !restarted
+                        .myself()
+                        .slots()
+                        .contains(MigrationIT.slots().get(0)));
+            }
+            assertThat(owner.dbSize()).isEqualTo(MigrationIT.slots().size());
+        }
+    }
+
+    /** Returns the source's config epoch, which is the highest, as after a failover of its shard. */
+    private static long moveAfterDump(SystemCluster cluster, String name) {
+        try (RedisProbe source = cluster.probe(name);
+                RedisProbe target = cluster.probe(cluster.primary("s2"))) {
+            Await.asserted(SystemCluster.SOON, () -> MigrationIT.slots()
+                    .forEach(slot -> source.command("SET", HashTags.forSlot(slot), "moved")));
+            source.command("SAVE");
+            MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, "s2", 0));
+            Await.asserted(SystemCluster.SOON, () -> {
+                source.command("CLUSTER", "BUMPEPOCH");
+                assertThat(epochOf(source)).isGreaterThan(epochOf(target));
+            });
+            return epochOf(source);
+        }
+    }
+
+    private static long epochOf(RedisProbe node) {
+        return Long.parseLong(node.clusterInfo("cluster_my_epoch"));
+    }
+
+    /** The leader introduces the two again and again. */
+    private static void killWhileItLacks(RedisServer server, String other) {
+        Await.until(SystemCluster.SOON, () -> "a moment in which the owner is forgotten", () -> {
+            server.sigstop();
+            boolean lacks = !read(server, "nodes.conf").contains(other);
+            if (!lacks) {
+                server.sigcont();
+            }
+            return lacks;
+        });
+        server.kill9();
+    }
+
+    private static String read(RedisServer server, String file) {
+        try {
+            return Files.readString(server.options().directory().resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.WriteLoad;
+import io.slotkeeper.testkit.check.LossCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A group of coordinators grows, moves and shrinks under load, one coordinator at a time. */
+@ExtendWith(PrintLogs.class)
+class GroupChangeIT implements PrintLogs.Source {
+    /** Several processes begin at once. */
+    private static final Duration START = Duration.ofMinutes(4);
+
+    private final List<LossCheck.Deposed> kills = new ArrayList<>();
+    private SystemCluster cluster;
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @Test
+    void oneBecomesThreeThenFiveAndOneAgain() {
+        underLoad(SystemOptions.of("group-of-one", 1, 1), () -> {
+            refused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
+            refused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
+            add("c2", "c3");
+            failOver();
+            loseTheLeader();
+
+            add("c4", "c5");
+            failOver();
+            move("c2");
+            remove("c4");
+            remove("c5");
+            failOver();
+
+            remove(cluster.leader());
+            remove(cluster.followers().get(0));
+            failOver();
+            assertThat(cluster.cli("coordinator", "list").out())
+                    .contains(cluster.leader(), "leads")
+                    .doesNotContain("votes");
+        });
+    }
+
+    private void underLoad(SystemOptions options, Runnable changes) {
+        try (SystemCluster started = SystemCluster.start(options);
+                WriteLoad load = started.load(2)) {
+            cluster = started;
+            changes.run();
+            load.awaitMore(200, SystemCluster.SOON);
+            History writes = load.stop();
+            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
+            ClusterChecks.assertExplained(writes, report, kills);
+        }
+    }
+
+    private void add(String... ids) {
+        cluster.coordinators().startMore(ids);
+        for (String id : ids) {
+            String command = "coordinator add " + cluster.coordinators().peer(id);
+            cluster.coordinator(id).awaitOutput("`slotkeeper " + command + "`", START);
+            done(cluster.cli(command.split(" ")), id + " votes now");
+            cluster.awaitCoordinator(id);
+        }
+    }
+
+    private void move(String id) {
+        cluster.coordinators().move(id);
+        cluster.coordinator(id).awaitOutput("its group knows it at", START);
+        done(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " votes now");
+        cluster.awaitCoordinator(id);
+        assertThat(cluster.cli("coordinator", "list").out())
+                .contains(cluster.coordinators().peer(id).substring(id.length() + 1));
+    }
+
+    private void remove(String id) {
+        CommandResult removed = cluster.cli("coordinator", "remove", id);
+        // On a busy machine an election may take longer than a leader waits for it.
+        if (removed.err().contains("no other coordinator took that over; try again")) {
+            cluster.awaitHealthy();
+            removed = cluster.cli("coordinator", "remove", id);
+        }
+        done(removed, id + " has no vote any more, and ends");
+        assertThat(cluster.coordinator(id).awaitExit(SystemCluster.SOON))
+                .as(cluster.coordinator(id).output())
+                .isZero();
+        cluster.coordinators().forget(id);
+    }
+
+    /** The first one is started again as it was when it was alone. */
+    private void loseTheLeader() {
+        String leader = cluster.leader();
+        cluster.coordinator(leader).kill9();
+        Await.until(SystemCluster.SOON, () -> "another leader than " + leader, () -> !cluster.leader()
+                .equals(leader));
+        cluster.coordinator(leader).start();
+        cluster.awaitHealthy();
+    }
+
+    private void failOver() {
+        String former = cluster.primary("s1");
+        long entries = cluster.historyEnd();
+        kills.add(LossCheck.Deposed.killed(
+                cluster.server(former).address(), cluster.server(former).kill9()));
+        cluster.awaitHistory(entries, "s1", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
+        assertThat(cluster.primary("s1")).isNotEqualTo(former);
+        cluster.heal();
+    }
+
+    private static void done(CommandResult result, String text) {
+        assertThat(result.code()).as(result.toString()).isZero();
+        assertThat(result.out()).contains(text);
+    }
+
+    private static void refused(CommandResult result, String why) {
+        assertThat(result.code()).as(result.toString()).isNotZero();
+        assertThat(result.err()).contains(why);
+    }
+}

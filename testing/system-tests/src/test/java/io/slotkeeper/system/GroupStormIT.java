@@ -1,0 +1,182 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Coordinators come, go, move and lose their disks, again and again, and one of them fails in the middle of each change. */
+class GroupStormIT {
+    private static final int LEAST = 3;
+    private static final int MOST = 5;
+    /** About as long as a change takes. */
+    private static final int LASTS_MILLIS = 1200;
+
+    private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
+
+    private Storm storm;
+    private SystemCluster cluster;
+    private int newest = LEAST;
+
+    private enum Change {
+        ADD,
+        REMOVE,
+        MOVE,
+        LOSE_DISK
+    }
+
+    private enum Fault {
+        CRASH,
+        STOP,
+        FREEZE
+    }
+
+    @Test
+    void theGroupForgetsNothingAndGoesOnDeciding() throws IOException {
+        try (Storm started = new Storm("group-storm", 1, LEAST, List.of(1))) {
+            storm = started;
+            cluster = storm.cluster();
+            storm.blow(this::round);
+        }
+    }
+
+    private void round(int round) {
+        List<JsonNode> before = cluster.history(0);
+        int size = cluster.coordinatorIds().size();
+        Change change = storm.any(List.of(Change.values()));
+        String id = storm.any(cluster.coordinatorIds());
+        System.out.println(Instant.now() + " round " + round + ": " + change + " " + id + " of " + size);
+        switch (change) {
+            case ADD, REMOVE -> {
+                if (size == MOST || (size > LEAST && change == Change.REMOVE)) {
+                    remove(id);
+                } else {
+                    add("c" + ++newest);
+                }
+            }
+            case MOVE -> move(id);
+            case LOSE_DISK -> loseDisk(id, round);
+        }
+        cluster.heal();
+        cluster.coordinatorIds().forEach(each -> assertKnows(each, before));
+        failOver();
+    }
+
+    private void add(String id) {
+        cluster.coordinators().startMore(id);
+        cluster.coordinator(id).awaitOutput("`slotkeeper coordinator add", SystemCluster.START);
+        include(id);
+    }
+
+    private void move(String id) {
+        cluster.coordinators().move(id);
+        cluster.coordinator(id).awaitOutput("its group knows it at", SystemCluster.START);
+        include(id);
+    }
+
+    private void include(String id) {
+        String[] words = {"coordinator", "add", cluster.coordinators().peer(id)};
+        strikeBeside(id, () -> cluster.cli(words));
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            CommandResult result = cluster.cli(words);
+            if (result.err().contains("start it again, then add it")) {
+                cluster.coordinator(id).kill9();
+            }
+            assertThat(result.code()).as(result.toString()).isZero();
+        });
+    }
+
+    private void remove(String id) {
+        strikeBeside(id, () -> cluster.cli("coordinator", "remove", id));
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            CommandResult result = cluster.cli("coordinator", "remove", id);
+            assertThat(result.out() + result.err()).containsAnyOf("has no vote any more", "there is no coordinator");
+        });
+        cluster.coordinators().forget(id);
+    }
+
+    private void loseDisk(String id, int round) {
+        cluster.coordinator(id).kill9();
+        try {
+            Files.move(cluster.coordinators().dataDir(id), cluster.scratch().resolve("lost-" + round));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        cluster.coordinators().startAnew(id, "--replace-when-empty");
+        cluster.coordinator(id).awaitOutput("belongs to the group", SystemCluster.START);
+        strikeBeside(id, () -> {});
+    }
+
+    /** The leader, the coordinator that changes, or any other. */
+    private void strikeBeside(String changing, Runnable change) {
+        String id = storm.any(List.of(leader(), changing, storm.any(cluster.coordinatorIds())));
+        CompletableFuture<Void> changed = CompletableFuture.runAsync(change, task -> new Thread(task).start());
+        storm.passUpTo(LASTS_MILLIS);
+        Fault fault = storm.any(List.of(Fault.values()));
+        System.out.println(Instant.now() + " " + fault + " of " + id + " while " + changing + " changes");
+        strike(fault, cluster.coordinator(id));
+        cluster.startMissing();
+        changed.join();
+    }
+
+    /** One that waits to be added knows of none. */
+    private String leader() {
+        return Await.value(SystemCluster.SOON, () -> "a leader", () -> cluster.coordinatorIds().stream()
+                .map(id -> cluster.rest(id)
+                        .exchange("/v1/status")
+                        .body()
+                        .path("leader")
+                        .asText())
+                .filter(cluster.coordinatorIds()::contains)
+                .findFirst());
+    }
+
+    private void strike(Fault fault, JavaProcess process) {
+        if (!process.isAlive()) {
+            return;
+        }
+        switch (fault) {
+            case CRASH -> process.kill9();
+            case STOP -> {
+                process.terminate();
+                process.awaitExit(SystemCluster.START);
+            }
+            case FREEZE -> process.freeze();
+        }
+        Strikes.pass(storm.any(DOWN_MILLIS));
+        if (process.isAlive()) {
+            process.thaw();
+        }
+    }
+
+    private void assertKnows(String id, List<JsonNode> history) {
+        Await.asserted(SystemCluster.SOON, () -> {
+            JsonNode group = cluster.rest(id).get("/v1/coordinators");
+            assertThat(group.findValuesAsText("id"))
+                    .as("the group of %s: %s", id, group)
+                    .containsExactlyInAnyOrderElementsOf(cluster.coordinatorIds());
+            JsonNode last = history.get(history.size() - 1);
+            assertThat(cluster.rest(id).get("/v1/history?limit=1000").path("history"))
+                    .as("the history of %s", id)
+                    .contains(last);
+        });
+    }
+
+    private void failOver() {
+        String former = cluster.primary("s1");
+        cluster.awaitReplicated("s1");
+        cluster.server(former).kill9();
+        Await.asserted(
+                SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isNotEqualTo(former));
+        cluster.heal();
+        storm.assertAllThere();
+    }
+}

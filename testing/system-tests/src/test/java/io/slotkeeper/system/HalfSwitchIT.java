@@ -1,0 +1,269 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
+
+/**
+ * The source has given a slot away, and the target has not taken it. No signal meets the moment between their two {@code EXEC}, so the
+ * target is made to refuse its own, and every other way to take the slot.
+ */
+@ExtendWith(PrintLogs.class)
+class HalfSwitchIT implements PrintLogs.Source {
+    private static final int SLOT = 700;
+    private static final List<String> MOVING = keysOf(SLOT);
+    private static final List<String> STAYING = keysOf(16_000);
+    private static final String KEY = "{" + HashTags.forSlot(SLOT) + "}";
+
+    private SystemCluster cluster;
+
+    /** What becomes of the target then. */
+    enum Fate {
+        RESTARTS_FROM_A_DUMP,
+        RESTARTS_EMPTY_BESIDE_A_REPLICAS_DUMP,
+        DIES_WITH_THE_SOURCE
+    }
+
+    private void start(RedisBinary server, int replicas) {
+        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, replicas)
+                .withBinary(server)
+                .withCoordinatorFlags("--migrate-atomic")
+                .inOneJvm());
+        fill(cluster.primary("s1"), MOVING, replicas);
+        fill(cluster.primary("s2"), STAYING, replicas);
+    }
+
+    @AfterEach
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theMoveEndsWithAllKeys(Fate fate) {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(binary.major() >= 7 && !binary.isValkey(), "needs Redis 7 or later, to deny a subcommand");
+        start(binary, 1);
+        String source = cluster.primary("s1");
+        String target = cluster.primary("s2");
+        String replica = cluster.replicas("s2").get(0);
+        String operation = switchByHalf(source, target);
+
+        switch (fate) {
+            case DIES_WITH_THE_SOURCE -> kill(source, target);
+            case RESTARTS_FROM_A_DUMP -> restartWithADumpOf(target, replica);
+            case RESTARTS_EMPTY_BESIDE_A_REPLICAS_DUMP -> restartWithADumpOf(replica, target);
+        }
+        writeAsSoonAsPossible(target, replica);
+
+        assertEndsWithAllKeys(operation);
+    }
+
+    /** A replica of Redis 8.4 remembers the last slots that its primary gave away by itself. Its takeover deletes their keys, unless it owns them. */
+    @ParameterizedTest(name = "the source has given it away: {0}")
+    @ValueSource(booleans = {true, false})
+    void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
+        Optional<RedisBinary> server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
+        assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        start(server.orElseThrow(), 1);
+        for (String shard : List.of("s2", "s1")) {
+            CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
+            assertThat(moved.code()).as(moved.toString()).isZero();
+        }
+        String source = cluster.primary("s1");
+        String target = cluster.primary("s2");
+        String replica = cluster.replicas("s2").get(0);
+        String operation = given ? switchByHalf(source, target) : handOverUnswitched(source, target);
+
+        kill(target);
+
+        Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s2")
+                .equals(replica));
+        try (RedisProbe from = cluster.probe(source)) {
+            from.command("ACL", "SETUSER", "default", "+@all");
+        }
+        writeAsSoonAsPossible(replica);
+        assertEndsWithAllKeys(operation);
+    }
+
+    /** On Redis 8 where there is one: that ends when it loses slots by gossip while its writes are paused. */
+    @Test
+    void aSourceWithoutReplicasSurvivesASlowReadThatOutlastsItsPause() {
+        RedisBinary server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey())
+                .orElseGet(RedisBinary::find);
+        assumeTrue(server.major() >= 7 && !server.isValkey(), "needs Redis 7 or later, to deny a subcommand");
+        start(server, 0);
+        String source = cluster.primary("s1");
+        fill(source, keysOf(0), 0);
+        try (RedisProbe to = cluster.probe(cluster.primary("s2"));
+                Jedis reader = new Jedis(
+                        cluster.server(source).address(),
+                        DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
+            String operation = beginToMove(to);
+            to.command("ACL", "SETUSER", "default", "-cluster|bumpepoch", "-cluster|setslot");
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
+
+            Future<?> slow = CompletableFuture.runAsync(
+                    () -> reader.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", "5"));
+            Await.until(SystemCluster.SOON, () -> "a busy source", () -> !cluster.rest()
+                    .get("/v1/nodes/" + source)
+                    .path("process")
+                    .asText()
+                    .equals("up"));
+            to.command("ACL", "SETUSER", "default", "+@all");
+
+            assertThat(slow).succeedsWithin(SystemCluster.SOON);
+            assertEndsWithAllKeys(operation);
+            assertThat(reader.mget(keysOf(0).toArray(String[]::new))).isEqualTo(keysOf(0));
+            fill(source, keysOf(1), 0);
+        }
+    }
+
+    /** A denied command pauses the operation, although its slots finish moving. The operator resumes it after granting the command. */
+    private boolean isDone(String operation) {
+        JsonNode now = cluster.rest().get(operation);
+        if (now.path("state").asText().equals("paused")
+                && now.path("code").asText().endsWith("_REFUSES")) {
+            assertThat(cluster.cli("operations", now.path("id").asText(), "--resume")
+                            .code())
+                    .isZero();
+        }
+        return now.path("state").asText().equals("done");
+    }
+
+    private void assertEndsWithAllKeys(String operation) {
+        Await.until(SystemCluster.SOON, () -> cluster.rest().get(operation).toString(), () -> isDone(operation));
+        try (RedisProbe owner = cluster.probe(cluster.primary("s2"))) {
+            assertThat(owner.get(MOVING)).isEqualTo(MOVING);
+            assertThat(owner.get(STAYING)).isEqualTo(STAYING);
+        }
+    }
+
+    private static List<String> keysOf(int slot) {
+        return IntStream.range(0, 90)
+                .mapToObj(i -> i + "{" + HashTags.forSlot(slot) + "}")
+                .toList();
+    }
+
+    /** Each key holds its name. */
+    private void fill(String agent, List<String> keys, long replicas) {
+        try (RedisProbe node = cluster.probe(agent)) {
+            Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, key));
+            String[] words = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
+            // On a busy machine a lease may come late.
+            Awaitility.await()
+                    .atMost(SystemCluster.SOON)
+                    .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
+                    .until(() -> node.command(words).equals("OK"));
+            Await.until(SystemCluster.SOON, () -> "the replica of " + agent, () -> node.command(
+                            "WAIT", Long.toString(replicas), "500")
+                    .equals(replicas));
+        }
+    }
+
+    private void kill(String... agents) {
+        Stream.of(agents).forEach(agent -> cluster.server(agent).kill9());
+    }
+
+    private void restartWithADumpOf(String saved, String other) {
+        try (RedisProbe node = cluster.probe(saved)) {
+            node.command("SAVE");
+        }
+        // Or the one that dies last would be promoted.
+        cluster.server(saved).sigstop();
+        kill(other, saved);
+        cluster.server(other).restart();
+        cluster.server(saved).restart();
+    }
+
+    /** An owner without any key of the slot would get all from the source anyway. */
+    private void writeAsSoonAsPossible(String... agents) {
+        Awaitility.await()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(SystemCluster.SOON)
+                .until(() -> Stream.of(agents).anyMatch(this::takesAWrite));
+    }
+
+    private boolean takesAWrite(String agent) {
+        try (RedisProbe node = cluster.probe(agent)) {
+            return node.command("SET", KEY, "new").equals("OK");
+        } catch (JedisException refused) {
+            return false;
+        }
+    }
+
+    /** Returns the path of the operation, when each of the two sends clients to the other. */
+    private String switchByHalf(String source, String target) {
+        try (RedisProbe from = cluster.probe(source);
+                RedisProbe to = cluster.probe(target)) {
+            String operation = beginToMove(to);
+            refuseToSwitch(to);
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> from.command("GET", KEY))
+                    .hasMessageContaining("MOVED"));
+            assertThatThrownBy(() -> to.command("GET", KEY)).hasMessageContaining("MOVED");
+            return operation;
+        }
+    }
+
+    /** The same when only the log has changed the owner. */
+    private String handOverUnswitched(String source, String target) {
+        try (RedisProbe from = cluster.probe(source);
+                RedisProbe to = cluster.probe(target)) {
+            String operation = beginToMove(to);
+            Stream.of(from, to).forEach(HalfSwitchIT::refuseToSwitch);
+            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
+            return operation;
+        }
+    }
+
+    /** Returns the path of the operation, when the first copies are at the target. */
+    private String beginToMove(RedisProbe target) {
+        Rest.Answer begun = cluster.rest()
+                .post(
+                        "/v1/operations",
+                        "{\"kind\":\"move\",\"slots\":\"" + SLOT + "\",\"shard\":\"s2\",\"keysPerSecond\":30}");
+        Await.until(SystemCluster.SOON, () -> "the first copies of " + begun, () -> !target.command(
+                        "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
+                .equals(0L));
+        return "/v1/operations/" + begun.body().path("id").asLong();
+    }
+
+    private static void refuseToSwitch(RedisProbe node) {
+        node.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+    }
+}

@@ -1,0 +1,362 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.HalfMoved;
+import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.check.SlotData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.SetParams;
+
+/** The data of a server elsewhere are taken over while it is written to. */
+@OnSharedCluster
+class ImportIT {
+    static final String ALL_HERE = "All that the source held is here";
+
+    @TempDir
+    Path temporary;
+
+    private RedisServer source;
+    private String address;
+
+    @BeforeEach
+    void empty(SystemCluster cluster) {
+        cluster.shards().forEach(shard -> {
+            try (RedisProbe probe = cluster.probe(cluster.primary(shard))) {
+                probe.command("FLUSHALL");
+            }
+        });
+    }
+
+    /** In no cluster. */
+    private void start(String... lines) {
+        start(RedisBinary.find(), lines);
+    }
+
+    private void start(RedisBinary binary, String... lines) {
+        RedisServerOptions options = RedisServerOptions.in(temporary.resolve("source"), FreePorts.reserve())
+                .withSyncGuard(false)
+                .withLine("cluster-enabled no")
+                .withLine("repl-diskless-sync-delay 0");
+        for (String line : lines) {
+            options = options.withLine(line);
+        }
+        source = new RedisServer(binary, options).start().awaitAnswering(SystemCluster.SOON);
+        address = "redis://" + source.address();
+    }
+
+    @AfterEach
+    void end(SystemCluster cluster) {
+        if (source != null) {
+            source.close();
+            FreePorts.release(source.port());
+        }
+        empty(cluster);
+    }
+
+    /** Writes until the server refuses it, in ways that are followed in different ones. Slowly at first, while JVMs start. */
+    private static Map<String, String> write(HostAndPort server, AtomicBoolean fullSpeed) {
+        Map<String, String> acknowledged = new ConcurrentHashMap<>();
+        try (Jedis redis = new Jedis(server)) {
+            for (int i = 0; ; i++) {
+                Await.pass(System.nanoTime(), Duration.ofMillis(fullSpeed.get() ? 0 : 2));
+                redis.set("written" + i, "v" + i);
+                acknowledged.put("written" + i, "v" + i);
+                String counter = "counter" + i % 10;
+                acknowledged.put(counter, Long.toString(redis.incr(counter)));
+                redis.rename("written" + i, "renamed" + i);
+                acknowledged.remove("written" + i);
+                acknowledged.put("renamed" + i, "v" + i);
+            }
+        } catch (JedisDataException e) {
+            assertThat(e).hasMessageStartingWith("NOREPLICAS");
+            return acknowledged;
+        }
+    }
+
+    @Test
+    void noAcknowledgedWriteIsMissingWhoeverDiesMeanwhile(SystemCluster cluster) {
+        start();
+        try (SlotData data = SlotData.onServer(source.address())
+                .fill("held", IntStream.range(0, 60).mapToObj(i -> i * 270).toList(), 5, 3)) {
+            AtomicBoolean fullSpeed = new AtomicBoolean();
+            CompletableFuture<Map<String, String>> writer =
+                    CompletableFuture.supplyAsync(() -> write(source.address(), fullSpeed));
+            List<String> words =
+                    List.of("import", address, "--coordinator=" + cluster.rest().base());
+            Path log = cluster.logs().resolve("import.log");
+            try (JavaProcess first = JavaProcess.slotkeeper(log, List.of(), words)) {
+                first.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            }
+            assertThat(cluster.cli("import", address, "--cut-over").err())
+                    .contains("has ended in the middle", "--resume");
+
+            List<String> again = List.of(
+                    "import",
+                    address,
+                    "--resume",
+                    "--coordinator=" + cluster.rest().base());
+            try (JavaProcess second = JavaProcess.slotkeeper(log, List.of(), again)) {
+                second.awaitOutput(ALL_HERE, SystemCluster.SOON);
+                fullSpeed.set(true);
+                cluster.server(cluster.primary("s1")).kill9();
+                second.awaitOutput("are copied again", SystemCluster.SOON);
+                second.enter();
+                assertThat(second.awaitExit(SystemCluster.SOON))
+                        .as(second.output())
+                        .isZero();
+                assertThat(second.output()).contains("Cut over: all is here");
+            }
+            Map<String, String> acknowledged = writer.join();
+            try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                assertThat(acknowledged).isNotEmpty().allSatisfy((key, value) -> assertThat(client.get(key))
+                        .as(key)
+                        .isEqualTo(value));
+            }
+            assertThat(data.differencesAt(cluster.addresses())).isEmpty();
+            assertThat(cluster.cli("import", address, "--cut-over").err()).contains("needs an empty one");
+            try (RedisProbe probe = new RedisProbe(source.address())) {
+                probe.command("CONFIG", "SET", "min-replicas-to-write", "0");
+            }
+        }
+    }
+
+    /** Its replication backlog is gone, so only a new copy brings what it has been written since. */
+    @Test
+    void aSourceThatRestartsWithAllItsDataIsFollowedAsBefore(SystemCluster cluster) {
+        assumeTrue(RedisBinary.find().major() >= 7, "older primaries forget their replication history at a restart");
+        start("rdbcompression no");
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            atSource("HSET", "large", "filling", "x".repeat(200_000));
+            Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
+
+            importing.freeze();
+            atSource("SAVE");
+            source.restart().awaitAnswering(SystemCluster.SOON);
+            // This overruns the backlog. As by default, the server waits before it begins the full sync.
+            atSource("SET", "long", "x".repeat(12_000_000));
+            atSource("CONFIG", "SET", "repl-diskless-sync-delay", "2");
+            atSource("HSET", "large", "late", "v");
+            atSource("SET", "late", "v");
+            importing.enter();
+            importing.thaw();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isZero();
+            assertThat(client.get("late")).isEqualTo("v");
+            assertThat(client.hget("large", "late")).isEqualTo("v");
+        }
+    }
+
+    @Test
+    void manyMediumValuesFitIntoASmallHeap(SystemCluster cluster) {
+        start("rdbcompression no");
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing =
+                JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of("-Xmx64m"), words)) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            // Small keys come first, so that no average predicts the size of the others.
+            atSource(
+                    "EVAL",
+                    "for i = 1, 300 do redis.call('SETRANGE', 'key' .. i, i > 256 and 2000000 or 0, 'x') end",
+                    "0");
+            importing.enter();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isZero();
+            assertThat(importing.output()).contains("300 keys in the cluster");
+        }
+    }
+
+    @Test
+    void aClusterIsFollowedOnWhenTheNodeThatWasNamedIsGoneForGood(SystemCluster cluster) {
+        try (NativeCluster other = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofSeconds(15));
+                RedisProbe heir = new RedisProbe(other.addresses().get(1))) {
+            RedisServer named = other.servers().get(0);
+            // It lists no replica that has yet to take a write.
+            try (RedisProbe primary = new RedisProbe(named.address())) {
+                primary.command("SET", "early", "v");
+                Await.asserted(SystemCluster.SOON, () -> assertThat(
+                                (List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
+                        .hasSize(4));
+            }
+            List<String> words = List.of(
+                    "import",
+                    "redis://" + named.address(),
+                    "--coordinator=" + cluster.rest().base());
+            try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                    RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+
+                // The replica must have all that the import has seen.
+                try (RedisProbe primary = new RedisProbe(named.address())) {
+                    primary.command("SET", "early", "v");
+                    primary.command("WAIT", "1", "0");
+                }
+                named.kill9();
+                heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
+                Await.asserted(SystemCluster.SOON, () -> heir.command("SET", "late", "v"));
+                importing.enter();
+
+                assertThat(importing.awaitExit(SystemCluster.SOON))
+                        .as(importing.output())
+                        .isZero();
+                assertThat(List.of("early", "late")).map(key -> client.get(key)).containsOnly("v");
+                assertThat(heir.config("min-replicas-to-write")).isEqualTo("255");
+            }
+        }
+    }
+
+    /** Each attempt has the source fork. */
+    @Test
+    void aSourceWhoseDumpsAlwaysBreakOffEndsTheImport(SystemCluster cluster) {
+        start("repl-diskless-sync yes", "rdb-key-save-delay 60000000");
+        atSource("SET", "slow", "v");
+        CompletableFuture<CommandResult> importing =
+                CompletableFuture.supplyAsync(() -> cluster.cli("import", address, "--cut-over"));
+
+        Await.until(SystemCluster.SOON, () -> "the end of the import", () -> {
+            ProcessHandle.of(source.pid()).orElseThrow().children().forEach(ProcessHandle::destroyForcibly);
+            return importing.isDone();
+        });
+
+        assertThat(importing.join().err()).contains("has broken off 5 dumps in a row");
+    }
+
+    @Test
+    void scriptsThatAreReplicatedInPlaceOfTheirWritesEndTheImport(SystemCluster cluster) {
+        start(RedisBinary.embedded(), "lua-replicate-commands no");
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            importing.freeze();
+            atSource("EVAL", "redis.call('INCR', 'unnamed')", "0");
+            importing.enter();
+            importing.thaw();
+
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isEqualTo(1);
+            assertThat(importing.output()).contains("CONFIG SET lua-replicate-commands yes", "--resume");
+
+            atSource("CONFIG", "SET", "lua-replicate-commands", "yes");
+            atSource("INCR", "unnamed");
+            assertThat(cluster.cli("import", address, "--resume", "--cut-over").code())
+                    .isZero();
+            assertThat(client.get("unnamed")).isEqualTo("2");
+        }
+    }
+
+    private void atSource(String... command) {
+        try (RedisProbe probe = new RedisProbe(source.address())) {
+            probe.command(command);
+        }
+    }
+
+    /** Its primary would go on taking writes that nobody brings over. */
+    @Test
+    void thereIsNoCutOverFromAServerThatHasBecomeAReplica(SystemCluster cluster) {
+        start();
+        List<String> words =
+                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+                RedisProbe probe = new RedisProbe(source.address())) {
+            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            // Nobody listens at this port of the test's: the replica keeps its data, and the import its stream.
+            int primary = FreePorts.reserve();
+            probe.command("REPLICAOF", "127.0.0.1", Integer.toString(primary));
+            importing.enter();
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isEqualTo(1);
+            assertThat(importing.output()).contains("has become a replica: name its primary, 127.0.0.1:" + primary);
+            assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
+            FreePorts.release(primary);
+        }
+    }
+
+    @Test
+    void aClusterWhoseReshardingIsStuckIsRefused(SystemCluster cluster) {
+        try (HalfMoved stuck = new HalfMoved()) {
+            stuck.beginToMove();
+            assertThat(cluster.cli("import", "redis://" + stuck.owner(), "--cut-over")
+                            .err())
+                    .contains("Nothing was imported: the slots 77 of", "half moved");
+        }
+    }
+
+    @Test
+    void aServiceThatFeedsNoReplicasIsFollowedByItsNotifications(SystemCluster cluster) throws IOException {
+        start("user service on >secret ~* &* +@all -psync -sync");
+        Path password = Files.writeString(temporary.resolve("password"), "secret\r\n");
+        try (Jedis redis = new Jedis(source.address())) {
+            redis.hset("hash", "field", "value");
+            redis.select(3);
+            redis.set("short", "life", SetParams.setParams().ex(1000));
+            assertThat(cluster.cli("import", address, "--cut-over").err()).contains("database 3", "--database");
+            CompletableFuture<CommandResult> importing = CompletableFuture.supplyAsync(() -> cluster.cli(
+                    "import",
+                    address,
+                    "--source-user=service",
+                    "--source-password-file=" + password,
+                    "--database=0",
+                    "--database=3=three:",
+                    "--cut-over",
+                    "-ojson"));
+            int written = 0;
+            try {
+                for (; ; written++) {
+                    redis.set("late" + written, "v");
+                }
+            } catch (JedisDataException e) {
+                assertThat(e).hasMessageStartingWith("NOREPLICAS");
+            }
+            CommandResult result = importing.join();
+            assertThat(result.code()).as(result.toString()).isZero();
+            assertThat(result.err())
+                    .contains("its notifications say what changes")
+                    .doesNotContain("secret");
+            assertThat(result.json().path("pauseMillis").asDouble()).isPositive();
+            try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                assertThat(client.hgetAll("hash")).containsEntry("field", "value");
+                assertThat(client.ttl("three:short")).isBetween(900L, 1000L);
+                for (int i = 0; i < written; i++) {
+                    assertThat(client.get("three:late" + i)).as("late" + i).isEqualTo("v");
+                }
+            }
+        }
+    }
+}

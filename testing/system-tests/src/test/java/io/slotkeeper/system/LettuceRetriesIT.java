@@ -1,0 +1,173 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lettuce.core.KeyValue;
+import io.lettuce.core.RedisChannelHandler;
+import io.lettuce.core.RedisCommandTimeoutException;
+import io.lettuce.core.RedisConnectionStateListener;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.lettuce.OutcomeUnknownException;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+
+/** What the adapter for Lettuce sends again, and what it keeps Lettuce from sending again. */
+class LettuceRetriesIT extends AdaptersAtAShard {
+    private FollowingClusterClient client;
+    private StatefulRedisClusterConnection<String, String> connection;
+
+    @BeforeEach
+    void connect() {
+        client = FollowingClusterClient.create(
+                slots, List.of(RedisURI.create("redis://" + primary.address())), RetryPolicy.DEFAULT);
+        connection = client.connect();
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+    }
+
+    @Test
+    void aPopOutlivesTheConnectionsOfItsFormerNode() {
+
+        promoteReplica();
+        cluster.awaitHealthy(SOON);
+        Future<KeyValue<String, String>> job = connection.async().blpop(0, "jobs");
+        awaitInfo(replica, "blocked_clients", "1");
+        StatefulRedisConnection<String, String> former =
+                connection.getConnection(primary.address().getHost(), primary.port());
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        former.addListener(new RedisConnectionStateListener() {
+            @Override
+            public void onRedisDisconnected(RedisChannelHandler<?, ?> which) {
+                ended.complete(null);
+            }
+        });
+
+        run(primary, "CLIENT", "KILL", "TYPE", "normal");
+        assertThat(ended).succeedsWithin(SOON);
+        run(replica, "LPUSH", "jobs", "one");
+
+        assertThat(job).succeedsWithin(SOON).isEqualTo(KeyValue.just("jobs", "one"));
+    }
+
+    /** As after a crash, for an application that had no connection to that primary yet. */
+    @Test
+    void aWriteWaitsWhileItsPrimaryRefusesConnections() {
+        int nobody = FreePorts.reserve();
+        try {
+            coordinator.skipTo(
+                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", nobody)), inMap(primary));
+            Awaitility.await().until(() -> client.getPartitions().getPartition("127.0.0.1", nobody) != null);
+            client.refreshPartitions();
+
+            Future<Long> count = connection.async().incr("count");
+            assertThat(count).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
+            coordinator.skipTo(inMap(primary), inMap(replica));
+
+            assertThat(count).succeedsWithin(SOON).isEqualTo(1L);
+        } finally {
+            FreePorts.release(nobody);
+        }
+    }
+
+    /** It would block the connection once more. */
+    @Test
+    void aCommandOfUnknownOutcomeIsNotSentOverTheNextConnection() {
+        Future<?> job = connection.async().blpop(0, "jobs");
+        awaitInfo(primary, "blocked_clients", "1");
+
+        run(primary, "CLIENT", "KILL", "TYPE", "normal");
+        assertThat(job).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        run(primary, "LPUSH", "jobs", "one");
+
+        assertThat(connection.sync().llen("jobs")).isOne();
+    }
+
+    @Test
+    void aRefusedWriteThatWasGivenUpDoesNotComeLater() {
+        fence(true);
+        connection.setTimeout(Duration.ofMillis(300));
+        assertThatThrownBy(() -> connection.sync().set("k", "old")).isInstanceOf(RedisCommandTimeoutException.class);
+        connection.setTimeout(SOON);
+        // Behind an attempt that may be on its way.
+        connection.async().get("k").toCompletableFuture().join();
+
+        fence(false);
+
+        Awaitility.await()
+                .during(Duration.ofMillis(500))
+                .atMost(Duration.ofSeconds(5))
+                .until(() -> run(primary, "EXISTS", "k").equals(0L));
+    }
+
+    @Test
+    void aWriteThatWasCancelledWhileItWaitedForAConnectionIsNotSent() {
+        connection.sync().get("k");
+        StatefulRedisConnection<String, String> link =
+                connection.getConnection(primary.address().getHost(), primary.port());
+        try (RedisProbe node = new RedisProbe(primary.address())) {
+            node.command("CONFIG", "SET", "maxclients", "1");
+            try {
+                node.command("CLIENT", "KILL", "TYPE", "normal");
+                Await.until(SOON, () -> "the end of the connection", () -> !link.isOpen());
+                connection.async().set("k", "old").cancel(false);
+            } finally {
+                node.command("CONFIG", "SET", "maxclients", "1000");
+            }
+        }
+
+        assertThat(connection.sync().get("k")).isNull();
+    }
+
+    @Test
+    void aRefusalIsFinalWhileTheApplicationFlushesByItself() {
+        connection.sync().get("count");
+        fence(true);
+        connection.setAutoFlushCommands(false);
+        Future<Long> count = connection.async().incr("count");
+        connection.flushCommands();
+
+        assertThat(count).failsWithin(SOON).withThrowableThat().withMessageContaining("NOREPLICAS");
+    }
+
+    /** The second answer would be added to the half of the first. It is larger than the buffers of a socket. */
+    @Test
+    void aReadWhoseAnswerIsCutOffIsNotSentAgain() {
+        for (int i = 0; i < 400; i++) {
+            connection.sync().rpush("list", "x".repeat(100_000));
+        }
+        AtomicBoolean cut = new AtomicBoolean();
+
+        Future<Long> elements = connection
+                .async()
+                .lrange(
+                        element -> {
+                            if (!cut.getAndSet(true)) {
+                                run(primary, "CLIENT", "KILL", "TYPE", "normal");
+                            }
+                        },
+                        "list",
+                        0,
+                        -1);
+
+        assertThat(elements).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+    }
+}

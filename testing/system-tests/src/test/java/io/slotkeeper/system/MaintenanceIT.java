@@ -1,0 +1,100 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.WriteLoad;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Somebody works on the cluster: pauses, and planned restarts of single nodes. */
+@OnSharedCluster
+class MaintenanceIT {
+    private static final Duration QUIET = Duration.ofSeconds(2);
+    private static final Duration BOUND = Duration.ofSeconds(20);
+
+    @Test
+    void primaryThatDiesDuringAPauseIsReplacedWhenThatIsOver(SystemCluster cluster) {
+        long entries = cluster.historyEnd();
+        String victim = cluster.primary("s1");
+        String heir = cluster.replicas("s1").get(0);
+        assertThat(cluster.cli("pause", "--shard", "s1", "--for", "5m", "--reason", "new kernel")
+                        .out())
+                .contains("shard s1 are paused");
+        cluster.server(victim).kill9();
+        cluster.awaitHistory(entries, "s1", "DECISION_NOTED", "MAINTENANCE_PAUSE");
+        Await.throughout(QUIET, () -> assertThat(cluster.primary("s1")).isEqualTo(victim));
+        assertThat(cluster.rest().get("/v1/status").path("pauses"))
+                .singleElement()
+                .satisfies(pause -> assertThat(pause.path("reason").asText()).isEqualTo("new kernel"));
+
+        assertThat(cluster.cli("resume", "--shard", "s1").code()).isZero();
+        Await.until(BOUND, () -> "the failover after the pause", () -> cluster.primary("s1")
+                .equals(heir));
+        assertThat(cluster.rest().get("/v1/status").path("pauses")).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsPromotedByHandInPlaceOfADeadPrimaryServes(SystemCluster cluster) {
+        long entries = cluster.historyEnd();
+        String heir = cluster.replicas("s3").get(0);
+        String key = HashTags.forSlot(
+                cluster.shard("s3").path("slots").path(0).path(0).asInt());
+        awaitEpochAbovePrimary(cluster, "s3", heir);
+        assertThat(cluster.cli("pause", "--shard", "s3", "--for", "5m").code()).isZero();
+        try (RedisProbe replica = cluster.probe(heir)) {
+
+            cluster.server(cluster.primary("s3")).kill9();
+            Await.until(BOUND, () -> "the end of the link", () -> replica.info("master_link_status")
+                    .equals("down"));
+            replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
+
+            cluster.awaitHistory(entries, "s3", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
+            assertThat(cluster.primary("s3")).isEqualTo(heir);
+            Await.asserted(BOUND, () -> replica.command("DEL", key));
+        } finally {
+            cluster.cli("resume", "--shard", "s3");
+        }
+    }
+
+    /** Else its takeover may end with the config epoch of its primary. */
+    private static void awaitEpochAbovePrimary(SystemCluster cluster, String shard, String heir) {
+        try (RedisProbe primary = cluster.probe(cluster.primary(shard));
+                RedisProbe replica = cluster.probe(heir)) {
+            Await.asserted(
+                    SystemCluster.SOON, () -> assertThat(Long.parseLong(replica.clusterInfo("cluster_current_epoch")))
+                            .isGreaterThan(Long.parseLong(primary.clusterInfo("cluster_my_epoch"))));
+        }
+    }
+
+    @Test
+    void drainedPrimaryIsRestartedWithoutLossAndThenUsedAgain(SystemCluster cluster) {
+        String drained = cluster.primary("s2");
+        long entries = cluster.historyEnd();
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(200, SystemCluster.SOON);
+            assertThat(cluster.cli("drain", drained).out()).contains("is safe to stop");
+            assertThat(node(cluster, drained).path("drained").asBoolean()).isTrue();
+            // Each writer learns by a redirection who has its slots now.
+            load.awaitMore(200, SystemCluster.SOON);
+            cluster.server(drained).kill9();
+            load.awaitMore(200, SystemCluster.SOON);
+            cluster.server(drained).start();
+            cluster.awaitHistory(entries, "s2", "DRAIN_ENDED", "DRAIN_RESTARTED");
+            History writes = load.stop();
+            assertThat(writes.errors()).isEmpty();
+            assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
+                    .isTrue();
+        }
+        assertThat(node(cluster, drained).path("drained").asBoolean()).isFalse();
+        Promote.bySwitchover(cluster.rest(), "s2", drained);
+    }
+
+    private static JsonNode node(SystemCluster cluster, String agent) {
+        return cluster.rest().get("/v1/nodes/" + agent);
+    }
+}

@@ -1,0 +1,284 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisProcessException;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Slots move round and round while shards are switched over and processes fail, one at a time. Clients give every command to a single server too,
+ * and both must answer alike. Unlike a comparison at the end that also finds keys that come back, and those that are missing for a moment.
+ */
+class MirroredMoveIT {
+    private static final String TIME = "slotkeeper.mirror.time";
+    private static final String FAULTS = "slotkeeper.mirror.faults";
+    private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"%s\"}";
+    /** More than one window. */
+    private static final int SLOTS = 1500;
+
+    private static final int SHARDS = 3;
+    private static final int CLIENTS = 3;
+    /** Beyond a lease, and beyond the pause of writes at a handover. */
+    private static final int LONGEST_FAULT_MILLIS = 4500;
+
+    private enum Fault {
+        NONE,
+        AGENT_STOPPED,
+        AGENT_KILLED,
+        LEADER_STOPPED,
+        LEADER_KILLED,
+        NODE_STOPPED,
+        NODE_KILLED,
+        NODE_SHUT_DOWN,
+        HOST_STOPPED,
+        HOST_KILLED
+    }
+
+    private final Random random = StormSeed.random("faults");
+    /** Moves that were asked for, and those that are done. */
+    private final AtomicInteger rounds = new AtomicInteger();
+
+    private final AtomicInteger moves = new AtomicInteger();
+    private volatile boolean goesOn = true;
+
+    @Test
+    void theClusterAnswersAsASingleServerDoes(@TempDir Path directory) throws Exception {
+        Duration time = Duration.parse(System.getProperty(TIME, "PT0S"));
+        assumeTrue(!time.isZero(), "it needs minutes to find anything; ask for some with -D" + TIME);
+        RedisServerOptions alone =
+                RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
+        SystemOptions options =
+                SystemOptions.of("mirrored", SHARDS, 1).withAgentsApart().withCoordinators(3);
+        try (SystemCluster cluster = SystemCluster.start(options);
+                RedisServer single =
+                        new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
+            // So it gets its first slots, and gives its last ones away, in every round.
+            assertThat(cluster.cli("drain-shard", "s3").code()).isZero();
+            Map<String, Callable<Number>> tasks = new TreeMap<>();
+            tasks.put("moves", () -> move(cluster));
+            tasks.put("switchovers", () -> switchOver(cluster));
+            tasks.put("faults", () -> strike(cluster, time));
+            for (int i = 1; i <= CLIENTS; i++) {
+                String name = "client" + i;
+                tasks.put("answers to " + name, () -> compare(name, cluster, single));
+            }
+            try {
+                runTogether(tasks);
+            } finally {
+                cluster.keepLogsOfNodes();
+            }
+        } finally {
+            FreePorts.release(alone.port());
+        }
+    }
+
+    /** Until one ends; each must have done something by then. */
+    private void runTogether(Map<String, Callable<Number>> tasks) throws InterruptedException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Map<String, Future<Number>> counts = new TreeMap<>();
+        tasks.forEach((name, task) -> counts.put(name, threads.submit(() -> {
+            try {
+                return task.call();
+            } finally {
+                goesOn = false;
+            }
+        })));
+        threads.shutdown();
+        for (Map.Entry<String, Future<Number>> count : counts.entrySet()) {
+            try {
+                long done = count.getValue().get().longValue();
+                System.out.println(done + " " + count.getKey());
+                assertThat(done).as(count.getKey()).isPositive();
+            } catch (ExecutionException e) {
+                threads.awaitTermination(SystemCluster.START.toSeconds(), TimeUnit.SECONDS);
+                throw new AssertionError(count.getKey() + ": " + e.getCause().getMessage(), e.getCause());
+            }
+        }
+    }
+
+    private long compare(String name, SystemCluster cluster, RedisServer single) {
+        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), single.address())) {
+            while (goesOn) {
+                // Every second one stays where it is.
+                client.ask(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
+                Await.pass(System.nanoTime(), Duration.ofMillis(1));
+            }
+            return client.compared();
+        }
+    }
+
+    /** After each fault slots have to move again without anybody's help. */
+    private int strike(SystemCluster cluster, Duration time) {
+        List<Fault> faults = Stream.of(Fault.values())
+                .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
+                .toList();
+        int done = 0;
+        for (long began = System.nanoTime(); goesOn && System.nanoTime() - began < time.toNanos(); done++) {
+            passUpTo(500);
+            Fault fault = faults.get(random.nextInt(faults.size()));
+            JavaProcess leader = cluster.coordinator(cluster.leader());
+            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitHandover(cluster);
+            System.out.println(Instant.now() + " " + fault + " " + agent + ", after " + moves + " moves");
+            strike(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
+            cluster.heal();
+            int before = moves.get();
+            Await.until(
+                    SystemCluster.SOON.multipliedBy(2),
+                    () -> "another move: " + cluster.rest().get("/v1/status"),
+                    () -> moves.get() > before || !goesOn);
+        }
+        return done;
+    }
+
+    private String anyAgent() {
+        return "a" + (1 + random.nextInt(2 * SHARDS));
+    }
+
+    /** It takes milliseconds, and follows when the copy leaves the source's replicas. Returns the agent of source or target. */
+    private String awaitHandover(SystemCluster cluster) {
+        int next = rounds.get();
+        String source = cluster.primary(targetOf(next - 1));
+        String target = cluster.primary(targetOf(next));
+        try (RedisProbe probe = cluster.probe(source)) {
+            for (boolean copying : List.of(true, false)) {
+                while (goesOn
+                        && rounds.get() == next
+                        && probe.command("INFO", "replication").toString().contains("port=0,") != copying) {
+                    passUpTo(10);
+                }
+            }
+        }
+        passUpTo(40);
+        return random.nextBoolean() ? source : target;
+    }
+
+    private static String targetOf(int round) {
+        return "s" + (1 + Math.floorMod(round, SHARDS));
+    }
+
+    private void strike(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
+        RedisServer node = cluster.server(name);
+        switch (fault) {
+            case NONE -> {}
+            case AGENT_STOPPED, LEADER_STOPPED -> {
+                jvm.freeze();
+                passUpTo(LONGEST_FAULT_MILLIS);
+                jvm.thaw();
+            }
+            case AGENT_KILLED, LEADER_KILLED -> jvm.kill9();
+            case NODE_STOPPED -> stop(node);
+            case NODE_KILLED -> {
+                node.kill9();
+                passUpTo(LONGEST_FAULT_MILLIS / 4);
+            }
+            case NODE_SHUT_DOWN -> node.stop();
+            case HOST_STOPPED -> {
+                jvm.freeze();
+                stop(node);
+                jvm.thaw();
+            }
+            case HOST_KILLED -> {
+                jvm.terminateForcibly();
+                node.kill9();
+                // A primary that is back before it was replaced serves its old data until it has an agent (safety.md,
+                // A5).
+                Await.asserted(
+                        SystemCluster.SOON,
+                        () -> assertThat(cluster.shards()).map(cluster::primary).doesNotContain(name));
+                passUpTo(LONGEST_FAULT_MILLIS);
+            }
+        }
+    }
+
+    /** Its agent may kill it meanwhile. */
+    private void stop(RedisServer node) {
+        node.sigstop();
+        passUpTo(LONGEST_FAULT_MILLIS);
+        try {
+            node.sigcont();
+        } catch (RedisProcessException killed) {
+            node.onExit()
+                    .orTimeout(SystemCluster.SOON.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+
+    private int move(SystemCluster cluster) {
+        while (goesOn) {
+            String move = MOVE.formatted(SLOTS - 1, targetOf(rounds.incrementAndGet()));
+            granted(() -> cluster.rest().post("/v1/operations", move))
+                    .ifPresent(
+                            operation -> awaitEnd(cluster, operation.path("id").asLong()));
+            passUpTo(50);
+        }
+        return moves.get();
+    }
+
+    private void awaitEnd(SystemCluster cluster, long id) {
+        while (goesOn) {
+            passUpTo(100);
+            Optional<JsonNode> operation = granted(() -> cluster.rest().exchange("/v1/operations/" + id));
+            String state = operation.map(known -> known.path("state").asText()).orElse("");
+            assertThat(state).as("%s", operation).isNotIn("paused", "aborted");
+            if (state.equals("done")) {
+                moves.incrementAndGet();
+                return;
+            }
+        }
+    }
+
+    private int switchOver(SystemCluster cluster) {
+        int done = 0;
+        while (goesOn) {
+            passUpTo(3000);
+            String shard = "s" + (1 + random.nextInt(SHARDS));
+            if (granted(() -> cluster.rest().promoteNow("switchover", shard, ""))
+                    .isPresent()) {
+                done++;
+            }
+        }
+        return done;
+    }
+
+    /** Requests are refused now and then, as in the moment of a handover, or meet a coordinator that is down. */
+    private static Optional<JsonNode> granted(Supplier<Rest.Answer> request) {
+        try {
+            return Optional.of(request.get())
+                    .filter(answer -> answer.status() < 300)
+                    .map(Rest.Answer::body);
+        } catch (CompletionException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** When a fault comes, and how long it lasts, is part of it. */
+    private void passUpTo(int millis) {
+        Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
+    }
+}

@@ -1,0 +1,126 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.WriteLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Redis 6.2, as the embedded-redis library ships it: the oldest that is supported. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(PrintLogs.class)
+class OldRedisIT implements PrintLogs.Source {
+    /** Of a line in nodes.conf: id, address, flags, primary, ping, pong, config epoch, … */
+    private static final int EPOCH = 6;
+
+    private SystemCluster cluster;
+
+    @BeforeAll
+    void start() {
+        RedisBinary embedded = RedisBinary.embedded();
+        assertThat(embedded.version()).startsWith("6.2");
+        cluster =
+                SystemCluster.start(SystemOptions.of("redis62", 2, 1).inOneJvm().withBinary(embedded));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @BeforeEach
+    void heal() {
+        cluster.heal();
+    }
+
+    @Test
+    void failsOver() {
+        ClusterChecks.assertServes(cluster, 2, 1);
+        String former = cluster.primary("s1");
+        String heir = cluster.replicas("s1").get(0);
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            long killed = cluster.server(former).kill9();
+            load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
+            // The write is accepted a commit earlier than the slot map says so.
+            Await.asserted(
+                    SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(heir));
+        }
+        cluster.heal();
+        assertThat(cluster.replicas("s1")).containsExactly(former);
+    }
+
+    @Test
+    void switchesOver() {
+        String heir = cluster.replicas("s1").get(0);
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            Promote.bySwitchover(cluster.rest(), "s1");
+            load.awaitMore(100, SystemCluster.SOON);
+            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
+            assertThat(report.clean()).as(report.toString()).isTrue();
+        }
+        assertThat(cluster.primary("s1")).isEqualTo(heir);
+    }
+
+    /**
+     * It has heard the former owner, which has taken a higher config epoch since, before the present one; by its own account it never
+     * believes that one then.
+     */
+    @Test
+    void aNodeThatWasDownWhileSlotsMovedHearsWhoOwnsThem() throws IOException {
+        String viewer = cluster.replicas("s1").get(0);
+        String former = cluster.nodeId(cluster.primary("s1"));
+        String present = cluster.nodeId(cluster.primary("s2"));
+        cluster.server(viewer).kill9();
+        move("0-9", "s2");
+        move("16000-16009", "s1");
+        long since = cluster.historyEnd();
+        try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
+            Path view = cluster.server(viewer).options().directory().resolve("nodes.conf");
+            List<String> lines = Files.readAllLines(view).stream()
+                    .map(line ->
+                            line.startsWith(former) ? withEpoch(line, probe.clusterInfo("cluster_my_epoch")) : line)
+                    .toList();
+            Files.write(view, lines);
+        }
+        cluster.server(viewer).restart();
+        cluster.awaitHistory(since, "s1", "DECISION_NOTED", "OLD_VIEW");
+        try (RedisProbe probe = cluster.probe(viewer)) {
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> probe.command("CLUSTER", "NODES").toString(),
+                    () -> probe.clusterNodes().stream()
+                            .anyMatch(node ->
+                                    node.id().equals(present) && node.slots().contains(0)));
+        }
+        assertThat(cluster.owns("s2", 0)).isTrue();
+    }
+
+    private void move(String slots, String shard) {
+        CommandResult moved = cluster.cli("move", "--slots", slots, "--to", shard);
+        assertThat(moved.code()).as(moved.toString()).isZero();
+    }
+
+    private static String withEpoch(String line, String epoch) {
+        String[] words = line.split(" ", -1);
+        words[EPOCH] = epoch;
+        return String.join(" ", words);
+    }
+}

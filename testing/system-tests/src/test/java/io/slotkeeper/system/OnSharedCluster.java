@@ -1,0 +1,15 @@
+package io.slotkeeper.system;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The tests of the class get the cluster of {@link SharedCluster}. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Tag(AllOnSharedClustersIT.TAG)
+@ExtendWith(SharedCluster.class)
+@interface OnSharedCluster {}

@@ -1,0 +1,19 @@
+package io.slotkeeper.system;
+
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+
+/** Prints the logs of a class's cluster when one of its tests fails. */
+final class PrintLogs implements TestExecutionExceptionHandler {
+    /** A test class with a cluster of its own. */
+    interface Source {
+        SystemCluster cluster();
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable throwable) throws Throwable {
+        SystemCluster cluster = ((Source) context.getRequiredTestInstance()).cluster();
+        // One that did not start has printed them itself.
+        throw cluster == null ? throwable : LogTails.explain(cluster.logs(), throwable);
+    }
+}

@@ -1,0 +1,52 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code import} follows what only Redis 8 holds or replicates. */
+class Redis8DataIT extends SourceAndCluster {
+    Redis8DataIT() {
+        super("redis-8", binary -> !binary.isValkey() && binary.major() >= 8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+client", "-client", "-subscribe"})
+    void vectorSetsAreFollowedThoughTheySendNoNotifications(String right) {
+        source.aclSetUser("default", "-psync", right);
+        atSource("VADD old VALUES 2 1 0 a", "VADD old VALUES 2 0 1 b");
+
+        importWhile(() -> atSource("VREM old a", "VADD new VALUES 2 1 0 c"));
+
+        assertThat(List.of("old", "new"))
+                .map(key -> target.vrandmember(key, 9))
+                .containsExactly(List.of("b"), List.of("c"));
+    }
+
+    /** One that is copied for each change keeps the cut-over waiting. */
+    @Test
+    void largeKeysTakeTheCommandsOfQueuesAndSlidingWindows() {
+        String filling = "x".repeat(100_000);
+        source.configSet("rdbcompression", "no");
+
+        importWhile(() -> {
+            atSource(
+                    "ZADD window 1 old 2 " + filling,
+                    "XGROUP CREATE queue workers 0 MKSTREAM",
+                    "XADD queue 1-1 job " + filling);
+            Await.until(SystemCluster.SOON, () -> "the entry", () -> target.xlen("queue") == 1);
+            // It comes with a later batch, when those keys are known as large ones.
+            source.set("behind", "v");
+            Await.until(SystemCluster.SOON, () -> "the last key", () -> target.exists("behind"));
+            source.configResetStat();
+            atSource("ZREMRANGEBYSCORE window 0 1", "XREADGROUP GROUP workers one NOACK STREAMS queue >");
+        });
+
+        assertThat(target.zrange("window", 0, -1)).containsExactly(filling);
+        assertThat(target.xinfoGroups("queue").get(0).getLastDeliveredId()).hasToString("1-1");
+        assertThat(source.info("commandstats")).doesNotContain("cmdstat_dump");
+    }
+}

@@ -1,0 +1,122 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.system.Storm.Hosts;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A shard leaves and its nodes form a new one, again and again, while hosts fail. Servers treat a primary without slots in ways of their own: it
+ * becomes a replica, and its replicas wander.
+ */
+class ScalingStormIT {
+    private static final List<Integer> SLOTS =
+            IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();
+
+    /** About as long as a shard takes to come or go. */
+    private static final int LASTS_MILLIS = 4000;
+
+    @Test
+    void noKeyIsLost() throws IOException {
+        try (Storm storm = new Storm("scaling-storm", SLOTS)) {
+            storm.blow(round -> grow(storm, shrink(storm, 2 * round - 1), 2 * round));
+        }
+    }
+
+    /** Returns the hosts that have left. */
+    private static Hosts shrink(Storm storm, int step) {
+        SystemCluster cluster = storm.cluster();
+        List<String> shards = storm.shuffled(cluster.shards());
+        storm.age(shards.get(0), step);
+        Hosts leaving = storm.hosts(shards.get(0));
+        Hosts staying = storm.hosts(shards.get(1));
+        long id = order(cluster, "remove-shard", leaving.shard());
+
+        strike(storm, "leaves", leaving, staying);
+
+        awaitDone(cluster, id);
+        storm.assertAllThere();
+        leaving.all().forEach(agent -> awaitEmpty(cluster, agent));
+        return leaving;
+    }
+
+    /** A primary that was cut off when it left keeps its keys, until somebody does what the history says. */
+    private static void awaitEmpty(SystemCluster cluster, String agent) {
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            try (RedisProbe node = cluster.probe(agent)) {
+                if (node.role().primary() && node.dbSize() > 0) {
+                    System.out.println(agent + " has kept " + node.dbSize() + " keys");
+                    node.command("CONFIG", "SET", "min-replicas-to-write", "0");
+                    node.command("FLUSHALL");
+                }
+                assertThat(node.clusterNodes()).hasSize(1);
+            }
+        });
+    }
+
+    private static void grow(Storm storm, Hosts spares, int step) {
+        SystemCluster cluster = storm.cluster();
+        List<String> shards = storm.shuffled(cluster.shards());
+        storm.age(shards.get(0), step);
+        long id = order(cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
+        String added = Await.value(
+                SystemCluster.START, () -> operation(cluster, id).toString(), () -> cluster.shards().stream()
+                        .filter(shard -> !shards.contains(shard))
+                        .filter(shard ->
+                                cluster.shard(shard).path("state").asText().equals("active"))
+                        .findFirst());
+
+        strike(storm, "comes", storm.hosts(added), storm.hosts(shards.get(0)));
+
+        awaitDone(cluster, id);
+        cluster.heal();
+        storm.assertAllThere();
+    }
+
+    private static void strike(Storm storm, String what, Hosts changing, Hosts other) {
+        storm.write();
+        storm.passUpTo(LASTS_MILLIS);
+        for (Hosts hosts : storm.shuffled(List.of(changing, other)).subList(0, storm.any(List.of(1, 1, 2)))) {
+            // By now the shard may have nobody to forget, or be gone before a replica can join it.
+            StormFault fault = storm.anyFaultBut(".*FORGOTTEN|LOSS_OF_DISK.*");
+            System.out.println(
+                    Instant.now() + " " + fault + " of " + hosts + " while " + changing.shard() + " " + what);
+            storm.strike(fault, hosts, other);
+        }
+    }
+
+    /** It is refused while nodes that it needs are silent. */
+    private static long order(SystemCluster cluster, String... words) {
+        String[] detached = Stream.concat(Stream.of(words), Stream.of("--detach", "-o", "json"))
+                .toArray(String[]::new);
+        AtomicLong id = new AtomicLong();
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            CommandResult result = cluster.cli(detached);
+            assertThat(result.code()).as(result.toString()).isZero();
+            id.set(result.json().path("id").asLong());
+        });
+        return id.get();
+    }
+
+    private static void awaitDone(SystemCluster cluster, long id) {
+        Await.asserted(SystemCluster.START, () -> {
+            cluster.startMissing();
+            Shortages.resumeOperations(cluster);
+            assertThat(operation(cluster, id).toString()).contains("\"state\":\"done\"");
+        });
+    }
+
+    private static JsonNode operation(SystemCluster cluster, long id) {
+        return cluster.rest().get("/v1/operations/" + id);
+    }
+}

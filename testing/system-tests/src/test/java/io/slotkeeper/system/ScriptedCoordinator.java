@@ -1,0 +1,83 @@
+package io.slotkeeper.system;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import redis.clients.jedis.HostAndPort;
+
+/** Serves the slot map of a cluster with one shard, as the test says it. Thread-safe. */
+final class ScriptedCoordinator implements AutoCloseable {
+    private final Vertx vertx = Vertx.vertx();
+    private final List<ServerWebSocket> streams = new ArrayList<>();
+    private final HttpServer server;
+    private long version = 9;
+    private String map;
+
+    /** The nodes are made by {@link #node}. */
+    ScriptedCoordinator(String primary, String... replicas) {
+        map = snapshot(version, primary, replicas);
+        server = vertx.createHttpServer(
+                        new HttpServerOptions().setHost("127.0.0.1").addWebSocketSubProtocol("slotkeeper.v1.json"))
+                .requestHandler(this::answer)
+                .listen(0)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(10, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** Of a cluster with one node at this port, which nobody reaches. */
+    static ScriptedCoordinator ofAnotherCluster(int port) {
+        return new ScriptedCoordinator(node("%040d".formatted(1), new HostAndPort("127.0.0.1", port)));
+    }
+
+    /** Clients outside reach it as {@code localhost}. */
+    static String node(String id, HostAndPort address) {
+        return """
+                {"id":"%s","host":"%s","port":%3$d,"zone":"","outside":{"host":"localhost","port":%3$d}}""".formatted(id, address.getHost(), address.getPort());
+    }
+
+    private static String snapshot(long version, String primary, String... replicas) {
+        return """
+                {"type":"snapshot","version":%d,"shards":[{"id":"s1","epoch":1,"slots":[[0,16383]],"state":"active",
+                 "primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, primary, String.join(",", replicas));
+    }
+
+    /** Sends the map of some versions later, as a reader gets it that was slow or away. */
+    synchronized void skipTo(String primary, String... replicas) {
+        version += 10;
+        map = snapshot(version, primary, replicas);
+        streams.forEach(stream -> stream.writeTextMessage(map));
+    }
+
+    private synchronized void answer(HttpServerRequest request) {
+        if (request.path().equals("/v1/slots")) {
+            request.response().end(map);
+        } else {
+            request.toWebSocket().onSuccess(this::serve);
+        }
+    }
+
+    private synchronized void serve(ServerWebSocket stream) {
+        streams.add(stream);
+        stream.writeTextMessage(map);
+    }
+
+    String address() {
+        return "http://127.0.0.1:" + server.actualPort();
+    }
+
+    @Override
+    public void close() {
+        vertx.close()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(10, TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,151 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.WriteLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import redis.clients.jedis.HostAndPort;
+
+/** One shard with two replicas whose nodes ask for a password; their agents talk to them over unix sockets. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(PrintLogs.class)
+class SecuredIT implements PrintLogs.Source {
+    private static final String SECRET = "correct-horse-battery";
+    private static final String NEXT = "staple-horse-battery";
+
+    private SystemCluster cluster;
+
+    @BeforeAll
+    void start() {
+        cluster = SystemCluster.start(SystemOptions.of("secured", 1, 2)
+                .inOneJvm()
+                .withPassword(SECRET)
+                .withUnixSockets());
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @BeforeEach
+    void heal() {
+        cluster.heal();
+    }
+
+    @Test
+    void serves() {
+        ClusterChecks.assertServes(cluster, 1, 2);
+    }
+
+    @Test
+    void failsOverAndTakesTheOldPrimaryBack() {
+        String former = cluster.primary("s1");
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            long killed = cluster.server(former).kill9();
+            load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
+            cluster.heal();
+            HistoryChecker.Report report = check(load.stop());
+            System.out.println("Secured: " + report);
+            assertThat(report.unreadable()).isEmpty();
+        }
+        assertThat(cluster.replicas("s1")).contains(former);
+    }
+
+    @Test
+    void switchesOverToEachReplicaByName() {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            for (String heir : List.copyOf(cluster.replicas("s1"))) {
+                cluster.awaitHealthy();
+                Promote.bySwitchover(cluster.rest(), "s1", heir);
+                assertThat(cluster.primary("s1")).isEqualTo(heir);
+            }
+            cluster.awaitHealthy();
+            HistoryChecker.Report report = check(load.stop());
+            assertThat(report.clean()).as(report.toString()).isTrue();
+        }
+    }
+
+    /** As docs/security.md says, and back. Clients go on over connections that know the first password. */
+    @Test
+    void thePasswordIsChangedWhileClientsWrite() {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            changePassword(SECRET, NEXT);
+            // Agents that could not log in with the one would not set the other.
+            changePassword(NEXT, SECRET);
+            cluster.awaitHealthy();
+            String heir = cluster.replicas("s1").get(0);
+            Promote.bySwitchover(cluster.rest(), "s1", heir);
+            load.awaitMore(100, SystemCluster.SOON);
+            History writes = load.stop();
+            assertThat(writes.errors()).isEmpty();
+            assertThat(check(writes).clean()).isTrue();
+        }
+    }
+
+    private void changePassword(String old, String next) {
+        atEachNode(old, probe -> probe.command("ACL", "SETUSER", "default", ">" + next));
+        cluster.agents().secretFile(next);
+        atEachNode(
+                next,
+                probe -> Await.until(
+                        SystemCluster.SOON, () -> "the new password at its node", () -> probe.config("masterauth")
+                                .equals(next)));
+        atEachNode(next, probe -> {
+            probe.command("ACL", "SETUSER", "default", "<" + old);
+            // Only agents come over the socket: they have to log in again.
+            Matcher overSocket =
+                    Pattern.compile(" addr=(\\S+) .* flags=U").matcher((String) probe.command("CLIENT", "LIST"));
+            assertThat(overSocket.find()).isTrue();
+            assertThat(probe.command("CLIENT", "KILL", "ADDR", overSocket.group(1)))
+                    .isNotEqualTo(0L);
+        });
+    }
+
+    private void atEachNode(String password, Consumer<RedisProbe> step) {
+        for (HostAndPort node : cluster.addresses()) {
+            try (RedisProbe probe = new RedisProbe(node, Optional.of(password))) {
+                step.accept(probe);
+            }
+        }
+    }
+
+    @Test
+    void thePasswordIsInNoLog() throws IOException {
+        try (Stream<Path> logs = Files.list(cluster.logs())) {
+            for (Path log : logs.toList()) {
+                assertThat(Files.readString(log)).doesNotContain(SECRET, NEXT);
+            }
+        }
+        assertThat(cluster.rest().get("/v1/status").toString()).doesNotContain(SECRET);
+    }
+
+    private HistoryChecker.Report check(History history) {
+        return new HistoryChecker(cluster.addresses(), cluster.password()).check(history);
+    }
+}

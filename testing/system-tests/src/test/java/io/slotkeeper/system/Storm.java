@@ -1,0 +1,250 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.check.SlotData;
+import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import redis.clients.jedis.HostAndPort;
+
+/** A cluster of three shards with keys in them, whose hosts fail at random, for as many rounds as were asked for. */
+final class Storm implements AutoCloseable {
+    private static final String ROUNDS = "slotkeeper.storm.rounds";
+    private static final String FAULTS = "slotkeeper.storm.faults";
+    static final String APPEND_ONLY = "slotkeeper.storm.append-only";
+    private static final String PLAIN_CONF = "slotkeeper.storm.plain-conf";
+    private static final String ATOMIC = "slotkeeper.storm.atomic";
+    private static final String REPLICAS = "slotkeeper.storm.replicas";
+    private static final String COORDINATORS = "slotkeeper.storm.coordinators";
+    static final String NETWORK = "slotkeeper.storm.network";
+    private static final int SHARDS = 3;
+
+    /** A shard and the agents of its nodes, at one moment. */
+    record Hosts(String shard, String primary, List<String> replicas) {
+        Stream<String> all() {
+            return Stream.concat(Stream.of(primary), replicas.stream());
+        }
+    }
+
+    private final Random random = StormSeed.random("faults");
+    private final List<StormFault> faults = Stream.of(StormFault.values())
+            .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
+            .toList();
+    private final SystemCluster cluster;
+    private final Strikes strikes;
+    private final SlotData data;
+    private final ConfirmedWrites writes;
+    private final List<Integer> slots;
+
+    /** @param slots those that will move */
+    Storm(String name, List<Integer> slots) {
+        this(name, SHARDS, Integer.getInteger(COORDINATORS, 1), slots);
+    }
+
+    /** Of another size. */
+    Storm(String name, int shards, int coordinators, List<Integer> slots) {
+        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
+        this.slots = slots;
+        SystemOptions options = SystemOptions.of(name, shards, Integer.getInteger(REPLICAS, 1));
+        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes(), coordinators))
+                .withCoordinators(coordinators)
+                .withAgentsApart()
+                .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
+                .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
+                .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
+        this.strikes = new Strikes(cluster, random);
+        this.data = new SlotData(cluster.addresses());
+        this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
+    }
+
+    private static Places places(int nodes, int group) {
+        Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
+        Stream<String> coordinators = IntStream.rangeClosed(1, group).mapToObj(i -> "c" + i);
+        return Boolean.getBoolean(NETWORK)
+                ? Places.on(
+                        TestNetwork.create(Stream.concat(coordinators, agents).toList()))
+                : Places.LOOPBACK;
+    }
+
+    SystemCluster cluster() {
+        return cluster;
+    }
+
+    /** The logs of the nodes are kept if a round fails. */
+    void blow(IntConsumer round) throws IOException {
+        List<Integer> everywhere =
+                IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
+        data.fill("stays", everywhere, 2, 1).fill("moves", slots, 5, 1);
+        try {
+            IntStream.rangeClosed(1, Integer.getInteger(ROUNDS)).forEach(round);
+        } catch (AssertionError | RuntimeException e) {
+            cluster.keepLogsOfNodes();
+            throw e;
+        }
+    }
+
+    /** Some nodes of a shard save, and then keys change: so it shows when an older copy of one comes back. */
+    void age(String shard, int round) {
+        for (String node : List.of(cluster.primary(shard), any(cluster.replicas(shard)))) {
+            try (RedisProbe probe = cluster.probe(node)) {
+                if (random.nextBoolean()) {
+                    Await.asserted(SystemCluster.SOON, () -> probe.command("SAVE"));
+                }
+            }
+        }
+        Await.asserted(SystemCluster.START, () -> {
+            data.reconnect(primaries());
+            data.delete("turns" + (round + 1) % 2);
+            data.fill("turns" + round % 2, slots, 1, round).fill("changes", slots, 1, round);
+        });
+        cluster.shards().forEach(cluster::awaitReplicated);
+    }
+
+    /** More keys in the slots that move. */
+    void fill(String prefix, int perSlot) {
+        data.fill(prefix, slots, perSlot, 1);
+    }
+
+    /** Deletes all keys, also in the nodes' dumps. */
+    void empty() {
+        cluster.shards().forEach(shard -> insist(cluster.primary(shard), "FLUSHALL"));
+        cluster.shards().forEach(cluster::awaitReplicated);
+        cluster.agents().names().forEach(node -> insist(node, "SAVE"));
+    }
+
+    private void insist(String node, String command) {
+        Await.asserted(SystemCluster.SOON, () -> {
+            try (RedisProbe probe = cluster.probe(node)) {
+                probe.command(command);
+            }
+        });
+    }
+
+    /** Faults at one end of a move or at both; the move is ordered every other time. */
+    void strikeBesideMove(int round, String unfit) {
+        MigrationIT.Pair pair = MigrationIT.pair(cluster);
+        List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
+        List<StormFault> both = List.of(anyFaultBut(unfit), anyFaultBut(unfit)).subList(0, any(List.of(1, 2)));
+        boolean moves = random.nextBoolean();
+        System.out.println("round " + round + ": " + both + " of " + ends + (moves ? " during " + pair : ""));
+        passUpTo(1000);
+        if (moves) {
+            Await.asserted(SystemCluster.START, () -> MigrationIT.move(cluster, pair.to(), 0));
+        }
+        passUpTo(1500);
+        for (int i = 0; i < both.size(); i++) {
+            strike(both.get(i), ends.get(i), ends.get(1 - i));
+            passUpTo(1500);
+        }
+    }
+
+    void awaitOperations() {
+        Await.asserted(SystemCluster.START, () -> cluster.rest()
+                .get("/v1/operations")
+                .findValues("state")
+                .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
+    }
+
+    /** Until the keys are compared. */
+    void write() {
+        writes.start();
+    }
+
+    /** Nodes may not know each other for a minute. */
+    void assertAllThere() {
+        writes.stop();
+        Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
+            data.reconnect(primaries());
+            assertThat(data.differences()).isEmpty();
+            assertThat(writes.differencesAt(primaries())).isEmpty();
+        });
+        System.out.println("all there, with " + writes);
+    }
+
+    /** The next move to their shard would take them for keys that were moved by hand. */
+    void assertNoCopiesLeft() {
+        Await.asserted(SystemCluster.SOON, () -> {
+            for (String shard : cluster.shards()) {
+                JsonNode owned = cluster.shard(shard);
+                try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
+                    assertThat(slots)
+                            .as("slots of others with keys at %s", shard)
+                            .filteredOn(slot -> !ClusterByRest.inSlots(owned, slot))
+                            .allMatch(slot -> primary.command("CLUSTER", "COUNTKEYSINSLOT", slot.toString())
+                                    .equals(0L));
+                }
+            }
+        });
+    }
+
+    private List<HostAndPort> primaries() {
+        return cluster.shards().stream()
+                .map(shard -> cluster.server(cluster.primary(shard)).address())
+                .toList();
+    }
+
+    Hosts hosts(String shard) {
+        return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard));
+    }
+
+    /** @param unfit names of those that the test cannot bear; a crash comes in their place */
+    StormFault anyFaultBut(String unfit) {
+        StormFault fault = any(faults);
+        return fault.name().matches(unfit) ? StormFault.CRASH : fault;
+    }
+
+    /** @param other the other end of a move */
+    void strike(StormFault fault, Hosts hosts, Hosts other) {
+        if (fault.restartsFromFile()) {
+            // If it hits a target right after a switch: a limit in docs/design/slots.md.
+            writes.letDeletedKeysComeBack();
+        }
+        if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
+            // For as long as the target has them wait: a limit in docs/design/slots.md.
+            data.letKeysLiveLonger(Duration.ofMinutes(1));
+        }
+        strikes.strike(fault, hosts, other);
+        if (fault.restartsFromFile() && fault.name().startsWith("RESTART")) {
+            strikes.settleWhoseDataCounts(hosts.shard());
+        }
+    }
+
+    /** Waits until nobody has to forget a node any more that {@link StormFault#CRASH_BESIDE_FORGOTTEN} has named. */
+    void outlastBans() {
+        strikes.outlastBans();
+    }
+
+    <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    <T> List<T> shuffled(List<T> all) {
+        List<T> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled, random);
+        return shuffled;
+    }
+
+    /** When a fault comes is part of it. */
+    void passUpTo(int millis) {
+        Strikes.pass(random.nextInt(millis));
+    }
+
+    @Override
+    public void close() {
+        try (cluster) {
+            writes.stop();
+            data.close();
+        }
+    }
+}

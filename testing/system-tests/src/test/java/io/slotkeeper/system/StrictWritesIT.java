@@ -1,0 +1,191 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.net.TestNetwork;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** {@code --write-safety strict} on real processes, and on hosts of their own where the machine can make some. */
+@ExtendWith(PrintLogs.class)
+class StrictWritesIT implements PrintLogs.Source {
+    /** From the last word of the replica, by the rules of the server: {@code max-lag} and two turns of its own clock. */
+    private static final Duration STOPS_WITHIN = Duration.ofSeconds(6);
+
+    private static final Duration RESUMES_WITHIN = Duration.ofSeconds(30);
+    /** Two seconds of lag, by the whole second, and a second until the server looks again. */
+    private static final Duration STOPPED = Duration.ofSeconds(3);
+
+    private static final Duration WRITABLE = Duration.ofSeconds(4);
+
+    private static SystemCluster cluster;
+
+    @BeforeAll
+    static void startCluster() {
+        SystemOptions options =
+                SystemOptions.of("strict", 1, 1).withAgentsApart().withCoordinatorFlags("--write-safety=strict");
+        cluster = SystemCluster.start(
+                TestNetwork.missing().isEmpty()
+                        ? options.withPlaces(Places.on(TestNetwork.create(List.of("c1", "a1", "a2"))))
+                        : options);
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @BeforeEach
+    void awaitTightened() {
+        cluster.heal();
+        Await.until(SystemCluster.SOON, () -> "the server's own fence", () -> required(cluster.primary("s1")) == 1);
+    }
+
+    private static int required(String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            return Integer.parseInt(probe.config("min-replicas-to-write"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10", "0"})
+    void anotherLagIsSetBack(String seconds) {
+        try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
+            probe.command("CONFIG", "SET", "min-replicas-max-lag", seconds);
+
+            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.config("min-replicas-max-lag"))
+                    .isEqualTo("1"));
+        }
+    }
+
+    @Test
+    void lossOfTheOnlyReplicaDelaysWritesForAMoment() {
+        String primary = cluster.primary("s1");
+        long entries = cluster.historyEnd();
+        try (RedisProbe probe = cluster.probe(primary)) {
+            probe.command("SET", "before", "1");
+            long killed = cluster.server(cluster.replicas("s1").get(0)).kill9();
+            long lastRefusal = killed;
+            while (probe.config("min-replicas-to-write").equals("1")) {
+                lastRefusal = isRefused(probe) ? System.nanoTime() : lastRefusal;
+                assertThat(System.nanoTime() - killed)
+                        .as("nanoseconds until writes need no replica")
+                        .isLessThan(RESUMES_WITHIN.toNanos());
+            }
+            assertThat(isRefused(probe)).isFalse();
+            System.out.printf(
+                    "Strict: the last write was refused %.1f ms after the only replica was killed%n",
+                    (lastRefusal - killed) / 1e6);
+            cluster.awaitHistory(entries, "s1", "REPLICAS_REQUIRED", "WRITES_NEED_NO_REPLICA");
+        }
+        cluster.heal();
+        assertThat(cluster.primary("s1")).isEqualTo(primary);
+        cluster.awaitHistory(entries, "s1", "REPLICAS_REQUIRED", "WRITES_NEED_A_REPLICA");
+    }
+
+    @Test
+    void primaryWithoutAgentCoordinatorAndReplicaStopsByItself() {
+        String primary = cluster.primary("s1");
+        String replica = cluster.replicas("s1").get(0);
+        try (RedisProbe probe = cluster.probe(primary)) {
+            cluster.coordinator().kill9();
+            cluster.agent(primary).kill9();
+            cluster.server(replica).sigstop();
+            long cut = System.nanoTime();
+            probe.command("SET", "inside", "1");
+            Await.until(STOPS_WITHIN, () -> "a refusal by the server itself", () -> isRefused(probe));
+            System.out.printf("Strict: the primary stopped by itself after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
+            assertThatThrownBy(() -> probe.command("SET", "inside", "2")).hasMessageContaining("NOREPLICAS");
+            assertThat(probe.command("GET", "inside")).isNotNull();
+        } finally {
+            cluster.server(replica).sigcont();
+        }
+        cluster.heal();
+        try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
+            Await.until(SystemCluster.SOON, () -> "an accepted write", () -> !isRefused(probe));
+        }
+    }
+
+    @Test
+    void newPrimaryAcceptsWritesAtOnce() {
+        String former = cluster.primary("s1");
+        String heir = cluster.replicas("s1").get(0);
+        long killed = cluster.server(former).kill9();
+        try (RedisProbe probe = cluster.probe(heir)) {
+            Await.until(RESUMES_WITHIN, () -> "a write at the new primary", () -> !isRefused(probe));
+            System.out.printf("Strict: failed over in %.0f ms%n", (System.nanoTime() - killed) / 1e6);
+        }
+        cluster.heal();
+        Await.until(SystemCluster.SOON, () -> "the need of a replica", () -> required(heir) == 1);
+        assertThat(required(former)).isZero();
+    }
+
+    /**
+     * Nobody is left to fence a primary that is cut off: under {@code --write-safety strict} the server stops by itself, some time
+     * after another one has taken its place. That gap is documented; nothing may outlast it.
+     */
+    @Tag("faults")
+    @FaultTest
+    void theAgentIsKilledJustBeforeItsHostIsCutOff() {
+        assumeThat(TestNetwork.missing()).as("test networks").isEmpty();
+        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1").inside("s1")) {
+            String former = watch.primary("s1");
+            Await.until(
+                    SystemCluster.START, () -> "a strict primary without its agent", () -> killAgentOfStrict(former));
+            long fault = cluster.network().cut(cluster.host(former));
+            Duration writable = watch.awaitHeirWritable("s1", fault);
+            FaultFigures.add("agent killed, then cut off: writable outside", writable, WRITABLE);
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "the time by when the server stops",
+                    () -> System.nanoTime() - fault > STOPPED.plusSeconds(3).toNanos());
+            Duration last = watch.lastInside("s1", fault);
+            FaultFigures.add("agent killed, then cut off: refused inside", last, STOPPED);
+            assertThat(last).isLessThan(STOPPED.plusSeconds(2));
+            watch.secondPrimaryAllowed("s1", fault, last);
+            watch.judge();
+        }
+    }
+
+    /** The leader may let the primary go on alone until the last moment: on a busy machine a replica can be late. */
+    private static boolean killAgentOfStrict(String primary) {
+        cluster.heal();
+        try (RedisProbe probe = cluster.probe(primary)) {
+            Await.until(SystemCluster.SOON, () -> "strictness of " + primary, () -> isStrict(probe));
+            cluster.agent(primary).kill9();
+            return isStrict(probe);
+        }
+    }
+
+    private static boolean isStrict(RedisProbe node) {
+        return node.config("min-replicas-to-write").equals("1");
+    }
+
+    private static boolean isRefused(RedisProbe probe) {
+        try {
+            probe.command("SET", "inside", "1");
+            return false;
+        } catch (JedisDataException refused) {
+            return true;
+        }
+    }
+}

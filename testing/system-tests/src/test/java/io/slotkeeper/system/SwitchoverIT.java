@@ -1,0 +1,165 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.Percentiles;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.WriteLoad;
+import io.slotkeeper.testkit.check.SlotData;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Planned promotions: nothing acknowledged is lost, and what cannot work is refused or undone. */
+@OnSharedCluster
+class SwitchoverIT {
+    private static final int ROUNDS = 20;
+    /** No agent takes that for a hang. */
+    private static final String BUSY_MILLIS = "400";
+
+    @Test
+    @Tag("quick")
+    void twentySwitchoversUnderFourWritersLoseNothing(SystemCluster cluster) {
+        double[] blocked = new double[ROUNDS];
+        try (FrameRecorder frames = cluster.stream();
+                WriteLoad load = cluster.load(4)) {
+            load.awaitMore(200, SystemCluster.SOON);
+            for (int i = 0; i < ROUNDS; i++) {
+                blocked[i] = switchOver(cluster, "s" + (1 + i % 3), i % 2 == 0);
+                load.awaitMore(20, SystemCluster.SOON);
+            }
+            History history = load.stop();
+            Percentiles paused = Percentiles.ofNanos(
+                    DoubleStream.of(blocked).mapToLong(ms -> (long) (ms * 1e6)).toArray());
+            System.out.println("Switchovers: writes paused " + paused + "; writers saw " + history.blockedMillis() + " "
+                    + history.errors());
+            assertNothingLost(cluster, history);
+            frames.assertGapFree();
+        }
+        cluster.awaitHealthy();
+    }
+
+    /** Names the target by agent or not at all; returns the milliseconds of paused writes. */
+    private static double switchOver(SystemCluster cluster, String shard, boolean named) {
+        String heir = cluster.replicas(shard).get(0);
+        JsonNode answer =
+                named ? Promote.bySwitchover(cluster.rest(), shard, heir) : Promote.bySwitchover(cluster.rest(), shard);
+        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
+        return answer.path("blockedMillis").asDouble();
+    }
+
+    /** The old primary is busy, so the leader hears of its successor while it still counts as serving. */
+    @Test
+    void aTakeoverByHandIsFollowedAndCostsNoKey(SystemCluster cluster) {
+        String heir = cluster.replicas("s1").get(0);
+        int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
+        try (SlotData data = new SlotData(cluster.addresses()).fill("t", List.of(slot), 20, 1);
+                RedisProbe primary = cluster.probe(cluster.primary("s1"));
+                RedisProbe replica = cluster.probe(heir)) {
+            cluster.awaitReplicated("s1");
+            long since = cluster.historyEnd();
+
+            CompletableFuture<?> busy =
+                    CompletableFuture.runAsync(() -> primary.command("EVAL", Meddler.BUSY_SCRIPT, "0", BUSY_MILLIS));
+            replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
+            busy.join();
+
+            cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
+            cluster.awaitHealthy();
+            assertThat(cluster.primary("s1")).isEqualTo(heir);
+            assertThat(data.differences()).isEmpty();
+        }
+    }
+
+    @Test
+    void whatCannotWorkIsRefused(SystemCluster cluster) {
+        String primary = cluster.primary("s1");
+        String stranger = cluster.replicas("s2").get(0);
+        JsonNode map = cluster.rest().get("/v1/slots");
+        assertRefused(cluster, "s9", "", 404, "UNKNOWN_SHARD");
+        assertRefused(cluster, "s1", "a99", 404, "UNKNOWN_NODE");
+        assertRefused(cluster, "s1", stranger, 409, "NOT_A_REPLICA");
+        assertRefused(cluster, "s1", primary, 409, "ALREADY_PRIMARY");
+        assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
+    }
+
+    @Test
+    void aReplicaThatIsOutOfSyncOrStoppedIsRefused(SystemCluster cluster) {
+        String replica = cluster.replicas("s1").get(0);
+        try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
+            primary.command("SET", "{" + HashTags.forSlot(0) + "}kept", "yes");
+            // The primary waits a minute for more replicas before it sends its data to the emptied one.
+            primary.command("CONFIG", "SET", "repl-diskless-sync", "yes");
+            primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "60");
+            cluster.server(replica).restartEmpty().awaitAnswering(SystemCluster.SOON);
+            assertRefused(cluster, "s1", replica, 409, "REPLICA_NOT_IN_SYNC");
+            primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+        }
+        cluster.heal();
+        cluster.server(replica).kill9();
+        assertRefused(cluster, "s1", replica, 409, "REPLICA_DOWN");
+        assertRefused(cluster, "s1", "", 409, "NO_ELIGIBLE_REPLICA");
+    }
+
+    @Test
+    void aSwitchoverToAFrozenReplicaIsUndone(SystemCluster cluster) {
+        String primary = cluster.primary("s3");
+        String replica = cluster.replicas("s3").get(0);
+        int slot = cluster.shard("s3").path("slots").path(0).path(0).asInt();
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            cluster.server(replica).sigstop();
+            CompletableFuture<Rest.Answer> first =
+                    cluster.rest().promote("switchover", "s3", "{\"timeoutMillis\":1500}");
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "s3 switching over; the answer is " + first.getNow(null),
+                    () -> cluster.shard("s3").path("state").asText().equals("switching-over"));
+            assertRefused(cluster, "s3", "", 409, "OPERATION_IN_PROGRESS");
+
+            Rest.Answer answer = first.join();
+            assertThat(answer.status()).as(answer.toString()).isEqualTo(504);
+            assertThat(answer.code())
+                    .as("on a slow machine nobody knows in time how it ended")
+                    .isIn("TIMED_OUT", "OUTCOME_UNKNOWN");
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "s3 at rest: " + cluster.shard("s3"),
+                    () -> cluster.shard("s3").path("state").asText().equals("active"));
+            assertThat(cluster.primary("s3")).isEqualTo(primary);
+            load.awaitAckSentAfter(System.nanoTime(), s -> s >= slot && cluster.owns("s3", s), SystemCluster.SOON);
+
+            cluster.server(replica).sigcont();
+            cluster.awaitHealthy();
+            assertThat(cluster.primary("s3")).isEqualTo(primary);
+            assertNothingLost(cluster, load.stop());
+        } finally {
+            cluster.server(replica).sigcont();
+        }
+    }
+
+    private static void assertRefused(SystemCluster cluster, String shard, String to, int status, String code) {
+        String body = to.isEmpty() ? "" : "{\"to\":\"" + to + "\"}";
+        Await.asserted(SystemCluster.SOON, () -> {
+            Rest.Answer answer = cluster.rest().promoteNow("switchover", shard, body);
+            assertThat(answer.status()).as(answer.toString()).isNotEqualTo(200);
+            assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
+            assertThat(answer.status()).isEqualTo(status);
+            assertThat(answer.body().path("detail").asText())
+                    .as("names what was asked for")
+                    .contains(to.isEmpty() ? shard : to);
+        });
+    }
+
+    private static void assertNothingLost(SystemCluster cluster, History history) {
+        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        System.out.println("Switchover: " + report);
+        assertThat(report.clean()).as(report.toString()).isTrue();
+    }
+}

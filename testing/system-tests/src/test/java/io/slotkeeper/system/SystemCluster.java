@@ -1,0 +1,392 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.testkit.Certificates;
+import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.WriteLoad;
+import io.slotkeeper.testkit.WriteLoadOptions;
+import io.slotkeeper.testkit.net.Host;
+import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import redis.clients.jedis.HostAndPort;
+
+/**
+ * A whole cluster of real processes: redis-servers, and JVMs that coordinators and agents have alone or share, on free loopback
+ * ports. The output of the JVMs is kept below {@code target/system-logs}. Not thread-safe.
+ */
+final class SystemCluster extends ClusterByRest implements AutoCloseable {
+    private static final Path LOGS = Path.of("target", "system-logs");
+    private static final AtomicInteger COUNT = new AtomicInteger();
+
+    private final SystemOptions options;
+    private final Path logs;
+    private final LocalRedisGroup redis;
+    private final CoordinatorJvms coordinators;
+    private final AgentJvms agents;
+
+    private SystemCluster(SystemOptions options) {
+        this(options, LocalRedisGroup.start(options.binary(), Math.max(1, options.nodes()), options.redisOptions()));
+    }
+
+    private SystemCluster(SystemOptions options, LocalRedisGroup redis) {
+        this.options = options;
+        this.logs = newDirectory(options.name());
+        this.redis = redis;
+        this.coordinators = new CoordinatorJvms(options, logs, redis.directory().resolve("coordinator"));
+        this.agents = new AgentJvms(options, logs, redis, coordinators::seeds);
+    }
+
+    /** Starts everything and waits until it is well. */
+    static SystemCluster start(SystemOptions options) {
+        SystemCluster cluster = new SystemCluster(options);
+        try {
+            cluster.startJvms();
+            cluster.awaitHealthy(START);
+            return cluster;
+        } catch (RuntimeException | AssertionError e) {
+            LogTails.print(cluster.logs);
+            cluster.close();
+            throw e;
+        }
+    }
+
+    /** Starts agents and coordinators beside nodes that run already; they form nothing, and nothing is waited for. */
+    static SystemCluster beside(LocalRedisGroup running, SystemOptions options) {
+        SystemCluster cluster = new SystemCluster(options, running);
+        cluster.startJvms();
+        return cluster;
+    }
+
+    /** Starts the coordinator only; agents are the test's business. */
+    static SystemCluster coordinatorOnly(SystemOptions options) {
+        SystemCluster cluster = new SystemCluster(options);
+        cluster.coordinators.start();
+        cluster.awaitCoordinators();
+        return cluster;
+    }
+
+    private void startJvms() {
+        if (options.oneJvm()) {
+            agents.startIn(coordinators::startBeside);
+        } else {
+            coordinators.start();
+            agents.start();
+        }
+    }
+
+    // --- Parts ----------------------------------------------------------------------------------------------------
+
+    /** The coordinators, to start, move and replace them. */
+    CoordinatorJvms coordinators() {
+        return coordinators;
+    }
+
+    /** The nodes and their agents. */
+    AgentJvms agents() {
+        return agents;
+    }
+
+    /** Restarts one coordinator or agent as another release, with more words than it had at first. */
+    void replace(String part, Release release, String... more) {
+        if (coordinators.ids().contains(part)) {
+            coordinators.replace(part, release, List.of(more));
+        } else {
+            agents.replace(part, release, List.of(more));
+        }
+    }
+
+    /** The first coordinator. */
+    JavaProcess coordinator() {
+        return coordinator("c1");
+    }
+
+    JavaProcess coordinator(String id) {
+        return coordinators.get(id);
+    }
+
+    void restartCoordinator() {
+        coordinator().start();
+    }
+
+    /** Ids of all coordinators. */
+    List<String> coordinatorIds() {
+        return List.copyOf(coordinators.ids());
+    }
+
+    /** The coordinator that leads, in the eyes of one that runs. */
+    String leader() {
+        return coordinators.leader();
+    }
+
+    /** Coordinators that do not lead. */
+    List<String> followers() {
+        String leader = leader();
+        return coordinators.ids().stream().filter(id -> !id.equals(leader)).toList();
+    }
+
+    JavaProcess agent(String name) {
+        return agents.get(name);
+    }
+
+    /** The node of an agent. */
+    RedisServer server(String agent) {
+        return agents.server(agent);
+    }
+
+    /** A {@code slotkeeper} client command in this JVM, with {@code --coordinator}. */
+    CommandResult cli(String... words) {
+        return CommandResult.here(rest().base(), words);
+    }
+
+    // --- Addresses ------------------------------------------------------------------------------------------------
+
+    @Override
+    Rest rest() {
+        return coordinators.rest();
+    }
+
+    /** One coordinator alone. */
+    Rest rest(String coordinator) {
+        return coordinators.rest(coordinator);
+    }
+
+    /** Follows the changes by the client of the command line, which knows all coordinators. */
+    FollowedSlots follow(long since) {
+        List<URI> all = coordinators.bases().stream().map(URI::create).toList();
+        return new FollowedSlots(new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
+    }
+
+    int httpPort() {
+        return httpPort("c1");
+    }
+
+    int httpPort(String coordinator) {
+        return coordinators.httpPort(coordinator);
+    }
+
+    Path logs() {
+        return logs;
+    }
+
+    /** Puts those of the servers beside those of the JVMs. */
+    void keepLogsOfNodes() throws IOException {
+        for (String agent : agents.names()) {
+            RedisServer server = server(agent);
+            Files.copy(
+                    server.options().directory().resolve("redis.log"),
+                    logs.resolve(agent + "-" + server.port() + ".log"));
+        }
+    }
+
+    /** Where a test may put its own files; gone when the cluster is closed. */
+    Path scratch() {
+        return redis.directory();
+    }
+
+    List<HostAndPort> addresses() {
+        return agents.servers().stream().map(RedisServer::address).toList();
+    }
+
+    RedisProbe probe(String agent) {
+        return new RedisProbe(server(agent).address(), options.login());
+    }
+
+    Optional<String> password() {
+        return options.password();
+    }
+
+    /** How clients log in. */
+    Login login() {
+        return options.login();
+    }
+
+    Optional<Certificates> tls() {
+        return options.tls();
+    }
+
+    /** Has its snapshot: every change from now on is a frame of its own. */
+    FrameRecorder stream() {
+        FrameRecorder frames = FrameRecorder.connect(httpPort());
+        frames.await("a snapshot", SOON, frame -> true);
+        return frames;
+    }
+
+    /** Writers on all slots, paced so that the JVMs get their share of the processors. */
+    WriteLoad load(int writers) {
+        WriteLoadOptions load = WriteLoadOptions.to(addresses())
+                .withWriters(writers)
+                .withPacing(Duration.ofMillis(2))
+                .withTimeout(Duration.ofSeconds(5));
+        return WriteLoad.start(load.withLogin(options.login()));
+    }
+
+    // --- Health ---------------------------------------------------------------------------------------------------
+
+    /** Mends the network, starts what is not running, and waits until all nodes serve in sync under their agents' eyes. */
+    void heal() {
+        options.places().network().ifPresent(TestNetwork::heal);
+        startMissing();
+        awaitCoordinators();
+        Await.asserted(START, () -> {
+            startMissing();
+            assertHealthy();
+            assertNoneFenced();
+        });
+    }
+
+    /** Waits until the replicas of a shard have all that its primary has now. A link that is up does not say so. */
+    void awaitReplicated(String shard) {
+        long written = offset(primary(shard));
+        Await.asserted(SOON, () -> assertThat(replicas(shard))
+                .as("replicas of %s at offset %d", shard, written)
+                .allMatch(replica -> offset(replica) >= written));
+    }
+
+    private long offset(String agent) {
+        try (RedisProbe probe = probe(agent)) {
+            return probe.role().offset();
+        }
+    }
+
+    /** As a supervisor does, again and again: an agent kills a node whose fence is not confirmed in time, even one that has just started. */
+    void startMissing() {
+        agents.startMissing();
+        coordinators.startMissing();
+    }
+
+    void awaitHealthy() {
+        awaitHealthy(SOON);
+    }
+
+    /** Waits until the first coordinator says that it runs. */
+    void awaitCoordinator() {
+        awaitCoordinator("c1");
+    }
+
+    /** Waits until a coordinator says, since its last start, that it runs. */
+    void awaitCoordinator(String id) {
+        coordinators.await(id, START);
+    }
+
+    private void awaitCoordinators() {
+        coordinators.ids().forEach(this::awaitCoordinator);
+    }
+
+    private void awaitHealthy(Duration timeout) {
+        awaitCoordinators();
+        Await.asserted(timeout, this::assertHealthy);
+        // Else the JVM of all agents gets no more of a busy machine than any one node, and fences primaries.
+        // Not from their start: that would starve the cluster of another test.
+        agents.takePrecedence();
+        coordinators.takePrecedence();
+        Await.asserted(timeout, this::assertNoneFenced);
+    }
+
+    private void assertHealthy() {
+        coordinators.ids().forEach(id -> assertHealthy(id, rest(id).get("/v1/status")));
+        agents.names().forEach(this::assertKnowsAll);
+        assertThat(coordinators.ids())
+                .as("versions of the coordinators")
+                .extracting(id -> rest(id).get("/v1/slots").path("version").asLong())
+                .containsOnly(version());
+    }
+
+    /** In the eyes of every coordinator: any of them may lead next. */
+    private void assertHealthy(String coordinator, JsonNode status) {
+        assertThat(status.path("phase").asText())
+                .as("phase of %s: %s", coordinator, status)
+                .isEqualTo("active");
+        assertThat(status.path("ready").asBoolean()).as("ready of " + status).isTrue();
+        assertThat(status.path("nodes").size()).as("nodes of " + status).isEqualTo(options.nodes());
+        status.path("nodes").forEach(node -> {
+            assertThat(node.path("process").asText()).as("process of " + node).isEqualTo("up");
+            assertThat(node.path("agentAlive").asBoolean())
+                    .as("agent of " + node)
+                    .isTrue();
+            boolean primary = node.path("role").asText().equals("primary");
+            assertThat(primary || node.path("linkUp").asBoolean())
+                    .as("link of " + node)
+                    .isTrue();
+        });
+    }
+
+    /** A lease that came late leaves a fence for a moment. The nodes are asked themselves, since reports are late then too. */
+    private void assertNoneFenced() {
+        for (String agent : agents.names()) {
+            try (RedisProbe probe = probe(agent)) {
+                assertThat(FenceValue.isFence(probe.config(NodeSettings.MIN_REPLICAS)))
+                        .as("fence of " + agent)
+                        .isFalse();
+            }
+        }
+    }
+
+    /** Redis gossips on its own: a node that came back is seen by all only a moment later. */
+    private void assertKnowsAll(String agent) {
+        try (RedisProbe probe = probe(agent)) {
+            assertThat(probe.clusterInfo("cluster_state"))
+                    .as("cluster_state of " + agent)
+                    .isEqualTo("ok");
+            assertThat(probe.clusterNodes())
+                    .as("CLUSTER NODES of " + agent)
+                    .hasSize(agents.names().size())
+                    .noneMatch(node -> node.failing());
+        }
+    }
+
+    /** The network with a host for every coordinator and every agent. */
+    TestNetwork network() {
+        return options.places().network().orElseThrow();
+    }
+
+    /** The host of a coordinator or of an agent with its node. */
+    Host host(String part) {
+        return network().host(part);
+    }
+
+    @Override
+    public void close() {
+        agents.close();
+        coordinators.close();
+        agents.closeNodes();
+        options.places().network().ifPresent(TestNetwork::close);
+    }
+
+    private static Path newDirectory(String name) {
+        try {
+            Path directory = LOGS.resolve(String.format("%02d-%s", COUNT.incrementAndGet(), name));
+            Files.createDirectories(directory);
+            try (Stream<Path> earlier = Files.list(directory)) {
+                for (Path old : earlier.toList()) {
+                    Files.delete(old);
+                }
+            }
+            return directory;
+        } catch (IOException e) {
+            throw new UncheckedIOException("no directory for logs", e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return options.toString();
+    }
+}

@@ -1,0 +1,189 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.slotkeeper.client.Coordinators;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.RedisProbe;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.UnifiedJedis;
+
+/** Clients that know nothing but a coordinator's topology port. */
+@OnSharedCluster
+class TopologyPortIT {
+    /** Spread over all slots. */
+    private static final List<String> KEYS =
+            IntStream.range(0, 60).mapToObj(i -> "topology:" + i).toList();
+
+    @Test
+    void redisCliIsSentOn(SystemCluster cluster) throws Exception {
+        assumeThat(ClusterChecks.redisCliInstalled())
+                .as("redis-cli is on the PATH")
+                .isTrue();
+        String key = KEYS.get(0);
+        assertThat(redisCli(cluster, "-c", "SET", key, "by hand")).contains("OK");
+        assertThat(redisCli(cluster, "-c", "GET", key)).contains("by hand");
+        assertThat(redisCli(cluster, "GET", key)).startsWith("MOVED " + HashTags.slotOf(key) + " ");
+        ClusterChecks.assertCleanForRedisCli(cluster, cluster.coordinators().topology("c1"));
+    }
+
+    private static String redisCli(SystemCluster cluster, String... words) throws IOException, InterruptedException {
+        HostAndPort topology = cluster.coordinators().topology("c1");
+        List<String> command = Stream.concat(
+                        Stream.of("redis-cli", "-h", topology.getHost(), "-p", Integer.toString(topology.getPort())),
+                        Stream.of(words))
+                .toList();
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("redis-cli ends").isTrue();
+        return output;
+    }
+
+    @Test
+    void jedisFindsTheClusterAndGoesOnAfterAFailover(SystemCluster cluster) {
+        try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
+                cluster.coordinators().topology("c1"))) {
+            KEYS.forEach(key -> client.set(key, "jedis"));
+            cluster.server(cluster.primary("s1")).kill9();
+            Await.asserted(SystemCluster.SOON, () -> KEYS.forEach(key -> client.set(key, "still jedis")));
+            assertThat(KEYS).allMatch(key -> client.get(key).equals("still jedis"));
+        }
+    }
+
+    /** The addresses that it was told at first are nobody's any more. */
+    @Test
+    void jedisFindsAShardOfWhichEveryNodeHasMoved(SystemCluster cluster) {
+        try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
+                cluster.coordinators().topology("c1"))) {
+            KEYS.forEach(key -> client.set(key, "here"));
+            for (String agent :
+                    List.of(cluster.primary("s1"), cluster.replicas("s1").get(0))) {
+                cluster.agents().move(agent);
+                cluster.heal();
+            }
+            Await.asserted(SystemCluster.SOON, () -> KEYS.forEach(key -> client.set(key, "there")));
+            assertThat(KEYS).allMatch(key -> client.get(key).equals("there"));
+        }
+    }
+
+    /** Told to ask nobody else, it hears of every change from the coordinator. */
+    @Test
+    void lettuceFollowsTheCoordinatorAlone(SystemCluster cluster) {
+        HostAndPort topology = cluster.coordinators().topology("c1");
+        RedisClusterClient client = RedisClusterClient.create(RedisURI.builder()
+                .withHost(topology.getHost())
+                .withPort(topology.getPort())
+                .build());
+        try {
+            client.setOptions(ClusterClientOptions.builder()
+                    .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+                            .dynamicRefreshSources(false)
+                            .enablePeriodicRefresh(Duration.ofMillis(500))
+                            .build())
+                    .build());
+            RedisAdvancedClusterCommands<String, String> commands =
+                    client.connect().sync();
+            KEYS.forEach(key -> commands.set(key, "lettuce"));
+            Promote.bySwitchover(cluster.rest(), "s2");
+            String primary = cluster.nodeId(cluster.primary("s2"));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "primary " + primary + " in " + client.getPartitions(),
+                    () -> client.getPartitions()
+                            .getPartitionByNodeId(primary)
+                            .getRole()
+                            .isUpstream());
+            assertThat(KEYS).allMatch(key -> commands.get(key).equals("lettuce"));
+        } finally {
+            client.shutdown(0, 2, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void aSentinelClientFollowsAShard(SystemCluster cluster) {
+        String key = keyOf(cluster, "s1");
+        try (RedisSentinelClient client = RedisSentinelClient.builder()
+                .masterName("s1")
+                .sentinels(Set.of(cluster.coordinators().topology("c1")))
+                .build()) {
+            assertThat(client.getCurrentMaster())
+                    .isEqualTo(cluster.server(cluster.primary("s1")).address());
+            cluster.server(cluster.primary("s1")).kill9();
+            Await.asserted(SystemCluster.SOON, () -> client.set(key, "1"));
+            assertThat(client.getCurrentMaster())
+                    .isEqualTo(cluster.server(cluster.primary("s1")).address());
+        }
+    }
+
+    @Test
+    void theSlotMapHasTheNameThatANodeAnnounces(SystemCluster cluster) {
+        String agent = cluster.primary("s3");
+        try (RedisProbe node = cluster.probe(agent)) {
+            assumeThat(node.info("redis_version"))
+                    .as("a Redis that knows cluster-announce-hostname")
+                    .doesNotStartWith("6.");
+            node.command("CONFIG", "SET", "cluster-announce-hostname", "node.example");
+            Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> outside(cluster, agent)
+                    .equals("node.example"));
+            node.command("CONFIG", "SET", "cluster-announce-hostname", "");
+            Await.until(SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> outside(cluster, agent)
+                    .isEmpty());
+        }
+    }
+
+    /** Here by another name only; with addresses that clients outside do not reach, it is the same. */
+    @Test
+    void anAdapterTakesTheAddressesForClientsOutside(SystemCluster cluster) {
+        String agent = cluster.primary("s3");
+        String key = keyOf(cluster, "s3");
+        try (RedisProbe node = cluster.probe(agent);
+                SlotMapSubscription slots =
+                        SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort())
+                                .withOutsideAddresses());
+                UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .builder()
+                        .build()) {
+            assumeThat(node.info("redis_version"))
+                    .as("a Redis that knows cluster-announce-hostname")
+                    .doesNotStartWith("6.");
+            node.command("CONFIG", "SET", "cluster-announce-hostname", "localhost");
+            Await.until(SystemCluster.SOON, () -> slots.map().toString(), () -> slots.primaryOf(key)
+                    .filter(primary -> primary.host().equals("localhost"))
+                    .isPresent());
+            client.set(key, "from outside");
+            assertThat(client.get(key)).isEqualTo("from outside");
+            node.command("CONFIG", "SET", "cluster-announce-hostname", "");
+        }
+    }
+
+    /** Tests that had the cluster before may have moved any slot. */
+    private static String keyOf(SystemCluster cluster, String shard) {
+        int slot = cluster.shard(shard).path("slots").path(0).path(0).asInt();
+        return "{" + HashTags.forSlot(slot) + "}key";
+    }
+
+    private static String outside(SystemCluster cluster, String agent) {
+        JsonNode primary = cluster.shard("s3").path("primary");
+        assertThat(primary.path("id").asText()).isEqualTo(cluster.nodeId(agent));
+        return primary.path("outside").path("host").asText();
+    }
+}

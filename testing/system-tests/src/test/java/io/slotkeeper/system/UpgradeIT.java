@@ -1,0 +1,119 @@
+package io.slotkeeper.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.bus.access.ClusterFiles;
+import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.WriteLoad;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Processes of an earlier release are replaced by those of this one, and back, while clients write: {@code -Dslotkeeper.released=DIR} names a
+ * build of it. Coordinators go first both ways, so that each release's coordinators meet the other's agents.
+ */
+class UpgradeIT {
+    private static final int DAYS = 30;
+    /** Right after a switchover the former primary has yet to follow; an agent that has just started has yet to tell of its node. */
+    private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
+
+    private static final List<String> AGENTS = List.of("a1", "a2");
+
+    @Test
+    void rollsForthAndBackUnderLoad() {
+        Release earlier = Release.earlier();
+        try (SystemCluster cluster = start("upgrade", earlier)) {
+            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--keep-way-back");
+            failOver(cluster);
+            roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
+            failOver(cluster);
+            roll(cluster, COORDINATORS, earlier);
+            failOver(cluster);
+            roll(cluster, AGENTS, earlier);
+            failOver(cluster);
+        }
+    }
+
+    /** With long leases: what a busy machine does to short ones is another test's business. */
+    private static SystemCluster start(String name, Release release) {
+        return SystemCluster.start(SystemOptions.of(name, 1, 1)
+                .withCoordinators(3)
+                .withCoordinatorFlags("--lease=5s")
+                .withRelease(release));
+    }
+
+    /** Whoever is replaced, people are served by each coordinator, and clients notice nothing. */
+    private static void roll(SystemCluster cluster, List<String> parts, Release next, String... words) {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            for (String part : parts) {
+                cluster.replace(part, next, words);
+                cluster.awaitHealthy();
+                assertThat(load.history().errors())
+                        .as("until %s was replaced", part)
+                        .isEmpty();
+                for (String id : COORDINATORS) {
+                    Promote.bySwitchover(cluster.rest(id), "s1");
+                    assertThat(load.history().errors())
+                            .as("until the switchover by %s, after %s was replaced", id, part)
+                            .isEmpty();
+                }
+            }
+            load.awaitMore(100, SystemCluster.SOON);
+            assertUnharmed(cluster, load);
+        }
+    }
+
+    private static void assertUnharmed(SystemCluster cluster, WriteLoad load) {
+        var writes = load.stop();
+        assertThat(writes.errors()).isEmpty();
+        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
+        assertThat(report.clean()).as(report.toString()).isTrue();
+    }
+
+    private static void failOver(SystemCluster cluster) {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            String primary = cluster.primary("s1");
+            long killed = cluster.server(primary).kill9();
+            load.awaitAckOfAnother(
+                    cluster.server(primary).address(), killed, slot -> cluster.owns("s1", slot), SystemCluster.SOON);
+            cluster.heal();
+        }
+    }
+
+    /** As docs/security.md says: without agents nobody is failed over, and no node stops. */
+    @Test
+    void getsCertificatesOnTheWay(@TempDir Path directory) {
+        try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());
+                Authority authority = Authority.in(directory);
+                WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            String[] coordinator = flags(authority.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS));
+            String[] agent = flags(authority.issue("a", ClusterRole.AGENT, List.of(), DAYS));
+            AGENTS.forEach(name -> cluster.agent(name).terminate());
+            for (String id : COORDINATORS) {
+                cluster.replace(id, Release.THIS_AS_SHIPPED, coordinator);
+                cluster.awaitCoordinator(id);
+            }
+            AGENTS.forEach(name -> cluster.replace(name, Release.THIS_AS_SHIPPED, agent));
+            cluster.awaitHealthy();
+            COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
+            load.awaitMore(100, SystemCluster.SOON);
+            assertUnharmed(cluster, load);
+            failOver(cluster);
+        }
+    }
+
+    private static String[] flags(ClusterFiles files) {
+        return new String[] {
+            "--cluster-ca-file=" + files.authority(),
+            "--cluster-cert-file=" + files.certificate(),
+            "--cluster-key-file=" + files.key()
+        };
+    }
+}

@@ -1,0 +1,137 @@
+package io.slotkeeper.testkit;
+
+import io.slotkeeper.local.RedisServerOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.SslVerifyMode;
+
+/**
+ * An authority of its own and a certificate by it for 127.0.0.1, valid for some days, as nodes, agents and clients need them for TLS.
+ * Made by the JDK's {@code keytool}.
+ *
+ * @param authority PEM file with the authority's certificate
+ * @param certificate PEM file with the certificate
+ * @param key PEM file with its private key
+ * @param client for a client that trusts the authority, whatever the name, and shows the certificate
+ */
+public record Certificates(Path authority, Path certificate, Path key, SslOptions client)
+        implements RedisServerOptions.Tls {
+    private static final String STORE = "PKCS12";
+    private static final String CERTIFICATE = "CERTIFICATE";
+    private static final String PASSWORD = "changeit";
+
+    /** A third of the processor time. The store's password is no secret. */
+    private static final List<String> QUICKLY = List.of(
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
+            "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.macIterationCount=1");
+
+    private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
+
+    /** Writes them into a directory that exists, over those of an earlier call. */
+    public static Certificates in(Path directory) {
+        return in(directory, "-0d");
+    }
+
+    /** As above, with certificates that ended some days ago. */
+    public static Certificates expiredIn(Path directory) {
+        return in(directory, "-20d");
+    }
+
+    private static Certificates in(Path directory, String start) {
+        try {
+            Files.deleteIfExists(store(directory));
+            keytool(directory, "authority", "CN=authority", "-startdate", start, "-ext", "bc:critical=ca:true");
+            return signed(directory, "node", "CN=node", start);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no certificates in " + directory, e);
+        }
+    }
+
+    /**
+     * One more, by the authority of an earlier call for the same directory.
+     *
+     * @param name of its files
+     * @param unit organizational unit, which says what agents and coordinators take its owner for
+     */
+    public static Certificates member(Path directory, String name, String unit) {
+        try {
+            return signed(directory, name, "CN=" + name + ",OU=" + unit, "-0d");
+        } catch (IOException e) {
+            throw new UncheckedIOException("no certificate for " + name, e);
+        }
+    }
+
+    private static Certificates signed(Path directory, String name, String subject, String start) throws IOException {
+        keytool(directory, name, subject, "-startdate", start, "-signer", "authority", "-ext", "san=ip:127.0.0.1");
+        Path file = store(directory);
+        try (InputStream in = Files.newInputStream(file)) {
+            KeyStore keys = KeyStore.getInstance(STORE);
+            keys.load(in, PASSWORD.toCharArray());
+            return new Certificates(
+                    pem(
+                            directory.resolve("ca.pem"),
+                            CERTIFICATE,
+                            keys.getCertificate("authority").getEncoded()),
+                    pem(
+                            directory.resolve(name + ".pem"),
+                            CERTIFICATE,
+                            keys.getCertificate(name).getEncoded()),
+                    pem(
+                            directory.resolve(name + ".key"),
+                            "PRIVATE KEY",
+                            keys.getKey(name, PASSWORD.toCharArray()).getEncoded()),
+                    client(file.toFile()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("keytool's certificates in " + directory + " cannot be used", e);
+        }
+    }
+
+    private static Path store(Path directory) {
+        return directory.resolve("keys.p12");
+    }
+
+    private static void keytool(Path directory, String alias, String subject, String... more) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
+        words.addAll(QUICKLY);
+        words.addAll(List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
+        words.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "7"));
+        words.addAll(List.of("-alias", alias, "-dname", subject));
+        words.addAll(List.of(more));
+        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException("keytool: " + output);
+        }
+    }
+
+    private static Path pem(Path file, String kind, byte[] content) throws IOException {
+        return Files.writeString(
+                file,
+                "-----BEGIN " + kind + "-----\n" + PEM.encodeToString(content) + "\n-----END " + kind + "-----\n");
+    }
+
+    private static SslOptions client(File store) {
+        return SslOptions.builder()
+                .keyStoreType(STORE)
+                .keystore(store, PASSWORD.toCharArray())
+                .trustStoreType(STORE)
+                .truststore(store, PASSWORD.toCharArray())
+                .sslVerifyMode(SslVerifyMode.CA)
+                .build();
+    }
+}

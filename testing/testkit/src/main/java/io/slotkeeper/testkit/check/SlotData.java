@@ -1,0 +1,234 @@
+package io.slotkeeper.testkit.check;
+
+import io.slotkeeper.local.HashTags;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import redis.clients.jedis.ClusterCommandObjects;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.UnifiedJedis;
+
+/**
+ * Keys of all types in given slots, and what they hold: to be compared before and after something that must keep them. Not
+ * thread-safe.
+ */
+public final class SlotData implements AutoCloseable {
+    /** A key whose time runs out is compared to within this time. */
+    private static final long EXPIRY_TOLERANCE_MILLIS = 5_000;
+
+    private static final long EXPIRY_SECONDS = 100_000;
+    private static final int KINDS = 7;
+    /** Few enough that their times to live are told at about one moment. */
+    private static final int READ_TOGETHER = 250;
+
+    private static final CommandObjects COMMANDS = new ClusterCommandObjects(RedisProtocol.RESP3);
+
+    private UnifiedJedis cluster;
+    private final Map<String, Held> written = new LinkedHashMap<>();
+    private long expiryToleranceMillis = EXPIRY_TOLERANCE_MILLIS;
+
+    /**
+     * What a key holds.
+     *
+     * @param type as Redis names it
+     * @param value in an order that does not depend on the server
+     * @param expiryMillis when its time runs out, milliseconds since 1970; -1 for never
+     */
+    public record Held(String type, String value, long expiryMillis) {
+        boolean sameAs(Held other, long toleranceMillis) {
+            boolean bothForEver = expiryMillis < 0 && other.expiryMillis < 0;
+            boolean close = expiryMillis >= 0
+                    && other.expiryMillis >= 0
+                    && Math.abs(expiryMillis - other.expiryMillis) < toleranceMillis;
+            return type.equals(other.type) && value.equals(other.value) && (bothForEver || close);
+        }
+
+        @Override
+        public String toString() {
+            return type + " " + (value.length() < 60 ? value : value.substring(0, 60) + "…") + " " + expiryMillis;
+        }
+    }
+
+    /** For a cluster that one of these nodes belongs to. */
+    public SlotData(List<HostAndPort> nodes) {
+        this.cluster = RedisClusterClient.create(Set.copyOf(nodes));
+    }
+
+    private SlotData(UnifiedJedis server) {
+        this.cluster = server;
+    }
+
+    /** For a server that is in no cluster. */
+    public static SlotData onServer(HostAndPort server) {
+        return new SlotData(RedisClient.create(server));
+    }
+
+    /** Asks one of these nodes for the slot map: a node that has left the cluster redirects nobody. */
+    public void reconnect(List<HostAndPort> nodes) {
+        UnifiedJedis fresh = RedisClusterClient.create(Set.copyOf(nodes));
+        cluster.close();
+        cluster = fresh;
+    }
+
+    /** From now on times to live may differ by so much. */
+    public void letKeysLiveLonger(Duration tolerance) {
+        expiryToleranceMillis = tolerance.toMillis();
+    }
+
+    /** Writes keys of all types, of which every third expires in a day. */
+    public SlotData fill(String prefix, List<Integer> slots, int perSlot, long seed) {
+        Random random = new Random(seed);
+        List<String> keys = new ArrayList<>();
+        List<CommandObject<?>> writes = new ArrayList<>();
+        for (int slot : slots) {
+            for (int i = 0; i < perSlot; i++) {
+                String key = prefix + i + "{" + HashTags.forSlot(slot) + "}";
+                keys.add(key);
+                writes.add(write(key, Math.floorMod(slot + i, KINDS), random));
+                if ((slot + i) % 3 == 0) {
+                    writes.add(COMMANDS.expire(key, EXPIRY_SECONDS));
+                }
+            }
+        }
+        Batches.run(cluster, writes);
+        written.putAll(read(cluster, keys));
+        return this;
+    }
+
+    /** Deletes the keys that were written with a prefix. From now on it is a difference if one of them is there. */
+    public void delete(String prefix) {
+        List<String> keys =
+                written.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+        Batches.run(cluster, keys.stream().map(COMMANDS::del).toList());
+        written.putAll(read(cluster, keys));
+    }
+
+    private static CommandObject<?> write(String key, int kind, Random random) {
+        return switch (kind) {
+            case 0 -> COMMANDS.set(key, text(random, 32));
+            case 1 -> COMMANDS.set(key.getBytes(StandardCharsets.UTF_8), bytes(random, 2_000));
+            case 2 -> COMMANDS.rpush(key, text(random, 10), text(random, 100), "3");
+            case 3 -> COMMANDS.sadd(key, text(random, 8), text(random, 9), "x");
+            case 4 -> COMMANDS.zadd(key, Map.of("a", random.nextDouble(), "b", 2.0));
+            case 5 -> COMMANDS.hset(key, fields(random));
+            default -> COMMANDS.xadd(key, StreamEntryID.NEW_ENTRY, Map.of("f", text(random, 20)));
+        };
+    }
+
+    private static Map<String, String> fields(Random random) {
+        Map<String, String> fields = new HashMap<>();
+        for (int i = 0; i < 5; i++) {
+            fields.put("f" + i, text(random, 30));
+        }
+        return fields;
+    }
+
+    private static String text(Random random, int length) {
+        return random.ints(length, 'a', 'z' + 1).mapToObj(Character::toString).collect(Collectors.joining());
+    }
+
+    private static byte[] bytes(Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    /** What differs from what was written, one line for each key; empty when nothing does. */
+    public List<String> differences() {
+        return differences(cluster);
+    }
+
+    /** The same for the keys of another cluster, which one of these nodes belongs to. */
+    public List<String> differencesAt(List<HostAndPort> nodes) {
+        try (RedisClusterClient other = RedisClusterClient.create(Set.copyOf(nodes))) {
+            return differences(other);
+        }
+    }
+
+    private List<String> differences(UnifiedJedis from) {
+        List<String> differences = new ArrayList<>();
+        Map<String, Held> found = read(from, List.copyOf(written.keySet()));
+        written.forEach((key, before) -> {
+            Held after = found.get(key);
+            if (!before.sameAs(after, expiryToleranceMillis)) {
+                differences.add(key + ": was " + before + ", is " + after);
+            }
+        });
+        return differences;
+    }
+
+    /** How many keys were written. */
+    public int size() {
+        return written.size();
+    }
+
+    private static Map<String, Held> read(UnifiedJedis from, List<String> all) {
+        Map<String, Held> found = new LinkedHashMap<>();
+        for (int first = 0; first < all.size(); first += READ_TOGETHER) {
+            List<String> keys = all.subList(first, Math.min(all.size(), first + READ_TOGETHER));
+            List<Object> types =
+                    Batches.run(from, keys.stream().map(COMMANDS::type).toList());
+            List<Object> values = Batches.run(
+                    from,
+                    IntStream.range(0, keys.size())
+                            .mapToObj(i -> readValue(keys.get(i), (String) types.get(i)))
+                            .toList());
+            List<Object> times =
+                    Batches.run(from, keys.stream().map(COMMANDS::pttl).toList());
+            long now = System.currentTimeMillis();
+            for (int i = 0; i < keys.size(); i++) {
+                long left = (Long) times.get(i);
+                found.put(
+                        keys.get(i),
+                        new Held((String) types.get(i), ordered(values.get(i)), left < 0 ? left : now + left));
+            }
+        }
+        return found;
+    }
+
+    private static CommandObject<?> readValue(String key, String type) {
+        return switch (type) {
+            case "list" -> COMMANDS.lrange(key, 0, -1);
+            case "set" -> COMMANDS.smembers(key);
+            case "zset" -> COMMANDS.zrangeWithScores(key, 0, -1);
+            case "hash" -> COMMANDS.hgetAll(key);
+            case "stream" -> COMMANDS.xrange(key, (StreamEntryID) null, null);
+            default -> COMMANDS.get(key.getBytes(StandardCharsets.UTF_8));
+        };
+    }
+
+    private static String ordered(Object value) {
+        if (value instanceof byte[] bytes) {
+            return Base64.getEncoder().encodeToString(bytes);
+        }
+        if (value instanceof Set<?> members) {
+            return new TreeSet<>(members).toString();
+        }
+        return value instanceof Map<?, ?> fields ? new TreeMap<>(fields).toString() : Objects.toString(value, "");
+    }
+
+    /** Removes all keys again and closes the connections. */
+    @Override
+    public void close() {
+        Batches.run(cluster, written.keySet().stream().map(COMMANDS::del).toList());
+        cluster.close();
+    }
+}
