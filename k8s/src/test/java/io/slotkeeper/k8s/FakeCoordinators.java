@@ -6,6 +6,7 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Progress;
+import io.slotkeeper.k8s.coordinators.Finding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     /** Agents by shard; the first is the primary. */
     private final Map<String, List<String>> shards = new TreeMap<>();
 
-    private final Map<String, String> findings = new TreeMap<>();
+    private final Map<String, Finding> findings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
     private final List<String> settingsTold = new ArrayList<>();
@@ -83,7 +84,8 @@ public final class FakeCoordinators implements CoordinatorApi {
         if (text.isEmpty()) {
             findings.remove(shard);
         } else {
-            findings.put(shard, text);
+            String[] parts = text.split(": ", 2);
+            findings.put(shard, new Finding(parts[0], parts[1]));
         }
     }
 
@@ -139,7 +141,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         List<String> spares = new ArrayList<>(registered.get());
         if (formed) {
             shards.forEach((id, agents) -> {
-                List<String> said = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
+                List<Finding> said = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
                 views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), said));
                 agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
                         agent, Optional.of(id), agent.equals(primary(id)), !silent.contains(agent), true, 1)));

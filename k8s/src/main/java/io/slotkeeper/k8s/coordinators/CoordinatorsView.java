@@ -1,9 +1,10 @@
 package io.slotkeeper.k8s.coordinators;
 
+import io.slotkeeper.k8s.coordinators.Finding.Impact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * What the coordinators know at one moment.
@@ -24,13 +25,6 @@ public record CoordinatorsView(
         List<Shard> shards,
         List<Node> nodes,
         List<Operation> operations) {
-    /** Diagnoses under which a replica may hold what its primary does not. */
-    private static final Pattern DOUBTS = Pattern.compile("PRIMARY_|SHARD_LOST|COPY_WITHHELD|COPY_POSTPONED");
-
-    /** The same but for a primary that is merely full, or serves until a replica is back. */
-    private static final Pattern DOUBTS_OF_DATA =
-            Pattern.compile("(?!PRIMARY_REFUSES_WRITES|COPY_POSTPONED)(?:" + DOUBTS + ")");
-
     public CoordinatorsView {
         shards = List.copyOf(shards);
         nodes = List.copyOf(nodes);
@@ -43,9 +37,9 @@ public record CoordinatorsView(
      * @param id for example {@code s1}
      * @param state as in the slot map; {@code active} when all is well
      * @param slots how many it owns
-     * @param findings diagnoses, {@code CODE: sentence}, most urgent first
+     * @param findings diagnoses, most urgent first
      */
-    public record Shard(String id, String state, int slots, List<String> findings) {
+    public record Shard(String id, String state, int slots, List<Finding> findings) {
         public Shard {
             findings = List.copyOf(findings);
         }
@@ -135,14 +129,18 @@ public record CoordinatorsView(
 
     /** Whether the primary of a shard is known to serve, and to hold all that its replicas do. */
     public boolean hasSoundPrimary(String shard) {
-        return isBeyond(DOUBTS, shard);
+        return primaryIsUp(shard, Set.of(Impact.NONE));
     }
 
-    private boolean isBeyond(Pattern doubts, String shard) {
+    private boolean hasUndisputedData(String shard) {
+        return primaryIsUp(shard, Set.of(Impact.NONE, Impact.PRIMARY_DEGRADED));
+    }
+
+    private boolean primaryIsUp(String shard, Set<Impact> tolerated) {
         return shards.stream()
                         .filter(each -> each.id().equals(shard) && each.isActive())
-                        .anyMatch(each -> each.findings().stream()
-                                .noneMatch(finding -> doubts.matcher(finding).lookingAt()))
+                        .anyMatch(each ->
+                                each.findings().stream().map(Finding::impact).allMatch(tolerated::contains))
                 && nodesOf(shard).stream().anyMatch(node -> node.primary() && node.up());
     }
 
@@ -151,7 +149,7 @@ public record CoordinatorsView(
         return leader.isPresent()
                 && node(agent)
                         .filter(node -> node.shard()
-                                .map(shard -> node.well() && isBeyond(DOUBTS_OF_DATA, shard))
+                                .map(shard -> node.well() && hasUndisputedData(shard))
                                 .orElse(node.up()))
                         .isPresent();
     }

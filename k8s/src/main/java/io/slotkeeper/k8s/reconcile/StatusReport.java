@@ -157,7 +157,7 @@ final class StatusReport {
     private static Optional<String> firstFinding(CoordinatorsView known) {
         return known.shards().stream()
                 .filter(shard -> !shard.findings().isEmpty())
-                .map(shard -> "shard " + shard.id() + ": " + shard.findings().get(0))
+                .map(shard -> "shard " + shard.id() + ": " + shard.findings().get(0).message())
                 .findFirst();
     }
 

@@ -26,7 +26,7 @@ record ShardSafety(CoordinatorsView view) {
             return Stream.of("shard " + shard.id() + " is " + shard.state());
         }
         return Stream.concat(
-                shard.findings().stream().map(finding -> "shard " + shard.id() + ": " + finding),
+                shard.findings().stream().map(finding -> "shard " + shard.id() + ": " + finding.message()),
                 view.nodesOf(shard.id()).stream()
                         .filter(node -> !node.well())
                         .map(node -> node.agent() + " of shard " + shard.id() + " is down or not in sync"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
+import io.slotkeeper.k8s.coordinators.Finding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,8 @@ class ScalePlannerTest {
     })
     void aReplicaThatIsDownLeavesOnlyWhileItsPrimaryServes(
             String state, boolean primaryUp, String finding, String expected) {
-        Shard shard = new Shard("s1", state, 16_384, finding == null ? List.of() : List.of(finding + ": so it is"));
+        List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "so it is"));
+        Shard shard = new Shard("s1", state, 16_384, findings);
         List<Node> nodes = List.of(
                 new Node(STAYS, Optional.of("s1"), true, primaryUp, false, 0),
                 new Node(GOES, Optional.of("s1"), false, false, false, 7));

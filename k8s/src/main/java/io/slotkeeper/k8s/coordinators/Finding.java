@@ -1,0 +1,41 @@
+package io.slotkeeper.k8s.coordinators;
+
+/**
+ * A diagnosis that the coordinators report for a shard.
+ *
+ * @param code the stable reason code
+ * @param text one sentence for the user
+ */
+public record Finding(String code, String text) {
+    /** What a finding means for the shard's primary. Every finding blocks the restart of a healthy pod, whatever its impact. */
+    enum Impact {
+        /** The primary serves and holds all data that its replicas hold. */
+        NONE,
+        /** The primary keeps its role, but it rejects writes or waits for a replica before it allows full syncs. */
+        PRIMARY_DEGRADED,
+        /** The primary is unavailable, or a replica may hold data that the primary lacks. */
+        DATA_IN_DOUBT
+    }
+
+    Impact impact() {
+        return switch (code) {
+            case "SHARD_LOST",
+                    "PRIMARY_KILLED",
+                    "PRIMARY_CRASHED",
+                    "PRIMARY_RESTARTED_EMPTY",
+                    "PRIMARY_LOADING",
+                    "PRIMARY_HUNG",
+                    "PRIMARY_BUSY",
+                    "PRIMARY_UNREACHABLE",
+                    "PRIMARY_PARTITIONED",
+                    "COPY_WITHHELD" -> Impact.DATA_IN_DOUBT;
+            case "PRIMARY_REFUSES_WRITES", "COPY_POSTPONED" -> Impact.PRIMARY_DEGRADED;
+            default -> Impact.NONE;
+        };
+    }
+
+    /** Returns {@code CODE: sentence}, for conditions and events. */
+    public String message() {
+        return code + ": " + text;
+    }
+}
