@@ -16,12 +16,12 @@ import java.util.Set;
  * heard it, so that none of them ever claims a slot that its shard gave away. Nodes that are down hear it when they come back.
  */
 final class Announcement {
-    private final WindowRun run;
+    private final WindowRun<?> run;
     private final Set<NodeId> told = new HashSet<>();
     /** The last node that was told has not believed it. */
     private boolean unheard;
 
-    Announcement(WindowRun run) {
+    Announcement(WindowRun<?> run) {
         this.run = run;
     }
 

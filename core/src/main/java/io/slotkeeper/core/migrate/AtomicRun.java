@@ -26,17 +26,21 @@ import java.util.stream.Stream;
  * counts only when both primaries are known to be dead, or somebody aborts the operation: two that are cut off together may go on by themselves.
  * Slots that the target did not take are copied instead (WINDOW_COPYING).
  */
-final class AtomicRun extends WindowRun {
+final class AtomicRun extends WindowRun<AtomicRun.Step> {
+    enum Step {
+        MOVING_BY_SOURCE,
+        /** The source has answered that the target starts migrations on this server. */
+        MOVING_BY_TARGET,
+        /** The migration has to end, whichever shard owns the slots then. */
+        SETTLING,
+        /** The target has confirmed that it did not take the slots and never will. */
+        REFUSED
+    }
+
     private static final long SLICE_MILLIS = 1000;
 
     private final AtomicTrials trials;
     private final long begunNanos;
-    /** The move is to end, whoever owns the slots then. */
-    private boolean ending;
-    /** The source has said that the target is to be asked. */
-    private boolean byTarget;
-    /** The target has said that it did not take the slots, and never will. */
-    private boolean refused;
     /** Replicas that have not heard that the target owns the slots. */
     private final Set<NodeId> unaware = new HashSet<>();
 
@@ -47,29 +51,25 @@ final class AtomicRun extends WindowRun {
     private long unanswered;
 
     AtomicRun(MigrationPort port, Budget budget, Pace pace, AtomicTrials trials, long operation, MoveWindow window) {
-        super(port, budget, pace, operation, window);
+        super(port, budget, pace, operation, window, Step.MOVING_BY_SOURCE);
         this.trials = trials;
         this.begunNanos = port.now().nanos();
         insistOnWay();
     }
 
     @Override
-    boolean carries(MoveWindow.State state) {
+    public boolean handles(MoveWindow.State state) {
         return state == MoveWindow.State.ATOMIC;
     }
 
     @Override
-    boolean isSettled() {
-        return false;
+    Step restartStep() {
+        // The servers continue their migration, so the engine must not forget what they have answered.
+        return step;
     }
 
     @Override
-    boolean isUntouched() {
-        return false;
-    }
-
-    @Override
-    boolean isHandingOver() {
+    public boolean isHandingOver() {
         return true;
     }
 
@@ -80,26 +80,36 @@ final class AtomicRun extends WindowRun {
     }
 
     @Override
-    void goOn(Shard from, Shard to, boolean mayMove) {
-        ending |= !mayMove || !port.servesAsPrimary(from.primary()) || !port.servesAsPrimary(to.primary());
-        if (ending) {
-            end(from, to);
-        } else {
-            move(from, to);
+    void runStep(Shard from, Shard to, boolean mayMove) {
+        if (!mayMove || !port.servesAsPrimary(from.primary()) || !port.servesAsPrimary(to.primary())) {
+            stopMoving();
+        }
+        switch (step) {
+            case MOVING_BY_SOURCE -> move(from, to, from);
+            case MOVING_BY_TARGET -> move(from, to, to);
+            case SETTLING, REFUSED -> end(from, to);
         }
     }
 
-    private void move(Shard from, Shard to) {
+    private void stopMoving() {
+        if (step != Step.REFUSED) {
+            step = Step.SETTLING;
+        }
+    }
+
+    private void move(Shard from, Shard to, Shard mover) {
         Order order = new SlotOrder.MigrateSlots(window().move().slots(), Endpoint.of(to.primary()), SLICE_MILLIS);
-        Shard mover = byTarget ? to : from;
         ask(mover.primary(), mover, order, result -> {
-            byTarget |= result.figures().getOrDefault(SlotOrder.MigrateSlots.BY_TARGET, 0L) == 1;
+            boolean byTarget = result.figures().getOrDefault(SlotOrder.MigrateSlots.BY_TARGET, 0L) == 1;
+            if (byTarget && step == Step.MOVING_BY_SOURCE) {
+                step = Step.MOVING_BY_TARGET;
+            }
             MoveFigures figures = MoveFigures.of(result.figures());
             // Once they are gone the source cannot count them.
             moved = Math.max(moved, figures.moved());
             if (!result.done()) {
                 trials.failed();
-                ending = true;
+                stopMoving();
             } else if (figures.left() == 0) {
                 trials.succeeded();
                 pace.moved(from.id(), moved, port.now().nanos() - begunNanos);
@@ -109,11 +119,11 @@ final class AtomicRun extends WindowRun {
     }
 
     private void end(Shard from, Shard to) {
-        if (!refused && port.servesAsPrimary(to.primary())) {
-            settle(to.primary(), to, () -> refused = true);
+        if (step != Step.REFUSED && port.servesAsPrimary(to.primary())) {
+            settle(to.primary(), to, () -> step = Step.REFUSED);
         } else if (port.servesAsPrimary(from.primary())) {
             settle(from.primary(), from, this::copy);
-        } else if (refused) {
+        } else if (step == Step.REFUSED) {
             copy();
         } else {
             askReplicas(from, to);
@@ -151,7 +161,7 @@ final class AtomicRun extends WindowRun {
     }
 
     private void settle(Node node, Shard shard, Runnable notTaken) {
-        Order order = new SlotOrder.SettleSlots(window().move().slots(), source, target, refused);
+        Order order = new SlotOrder.SettleSlots(window().move().slots(), source, target, step == Step.REFUSED);
         ask(node, shard, order, result -> {
             if (result.done()) {
                 boolean taken = result.figures().getOrDefault(SlotOrder.SettleSlots.TAKEN, 0L) == 1;

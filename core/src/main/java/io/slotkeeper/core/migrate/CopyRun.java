@@ -18,6 +18,7 @@ import io.slotkeeper.core.record.WindowSwitched;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Copies the keys of a window while the source goes on serving them, until the target has all of them and the log can give it the slots
@@ -34,7 +35,19 @@ import java.util.Optional;
  * <p>When the source turns out to own some of the slots no more the window is taken back (WINDOW_TURNED). Any other failure costs a
  * new beginning.
  */
-final class CopyRun extends WindowRun {
+final class CopyRun extends WindowRun<CopyRun.Step> {
+    enum Step {
+        STOPPING,
+        CLEARING,
+        MARKING,
+        BEGINNING,
+        COPYING,
+        FINISHING,
+        COMMITTING,
+        /** The end of DISCARDING, which follows CLEARING. */
+        SETTLED
+    }
+
     /** How long the source's writes may wait for the rest of the keys; twice as long after every time that was not enough. */
     private static final long FINISH_MILLIS = 500;
     /** Enough for a big key that changes all the time. */
@@ -42,16 +55,6 @@ final class CopyRun extends WindowRun {
 
     /** Then for the record; long before the source's pause is over. */
     private static final long COMMIT_MILLIS = 1000;
-
-    private static final int STOPPING = 0;
-    private static final int CLEARING = 1;
-    private static final int MARKING = 2;
-    private static final int BEGINNING = 3;
-    private static final int COPYING = 4;
-    private static final int FINISHING = 5;
-    private static final int COMMITTING = 6;
-    /** The end of DISCARDING. */
-    private static final int SETTLED = 7;
 
     /** As long as nothing but changed keys is copied, these may be too many: only writes that wait let it end then. */
     private static final int MOST_IDLE_SLICES = 20;
@@ -68,11 +71,11 @@ final class CopyRun extends WindowRun {
     private Optional<HistoryPoint> copied = Optional.empty();
 
     CopyRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
-        super(port, budget, pace, operation, window);
+        super(port, budget, pace, operation, window, Step.STOPPING);
     }
 
     @Override
-    WindowRun follow(MoveWindow now) {
+    public MigrationEngine follow(MoveWindow now) {
         if (now.state() != MoveWindow.State.SWITCHED) {
             return super.follow(now);
         }
@@ -86,24 +89,29 @@ final class CopyRun extends WindowRun {
     }
 
     @Override
-    boolean carries(MoveWindow.State state) {
+    public boolean handles(MoveWindow.State state) {
         return state.isCopy();
     }
 
     @Override
-    boolean isSettled() {
-        return step == SETTLED;
+    public boolean isSettled() {
+        return step == Step.SETTLED;
     }
 
     /** No client is sent to the target before the window is handed over. */
     @Override
-    boolean isUntouched() {
+    public boolean isUntouched() {
         return window().state() == MoveWindow.State.COPYING && !ordering;
     }
 
     @Override
-    boolean isHandingOver() {
-        return step == FINISHING || step == COMMITTING;
+    public boolean isHandingOver() {
+        return step == Step.FINISHING || step == Step.COMMITTING;
+    }
+
+    @Override
+    Step restartStep() {
+        return Step.STOPPING;
     }
 
     @Override
@@ -113,7 +121,7 @@ final class CopyRun extends WindowRun {
     }
 
     @Override
-    void goOn(Shard from, Shard to, boolean mayMove) {
+    void runStep(Shard from, Shard to, boolean mayMove) {
         switch (window().state()) {
             case COPYING -> copy(from, to, mayMove);
             case DISCARDING -> discard(from, to);
@@ -123,22 +131,22 @@ final class CopyRun extends WindowRun {
     }
 
     private void copy(Shard from, Shard to, boolean mayMove) {
-        if (step == COMMITTING) {
+        if (step == Step.COMMITTING) {
             // Even if nobody answers: the source's writes wait until the log has decided.
             commit(from, to);
             return;
         }
         // Marks that name a former source go first: that one may not give its claim up while they stand.
-        boolean clearing = step <= CLEARING && importsFromAnother(to);
+        boolean clearing = (step == Step.STOPPING || step == Step.CLEARING) && importsFromAnother(to);
         if (isGivenUp() || !serve(from, to) || isTakenAway(from) || (!clearing && isContested(from, to))) {
             return;
         }
         switch (step) {
-            case STOPPING -> send(from, to, CopyStep.STOP, limits(ORDER_MILLIS), result -> step = CLEARING);
-            case CLEARING -> purge(to, window().move().slots(), source, MARKING);
+            case STOPPING -> send(from, to, CopyStep.STOP, limits(ORDER_MILLIS), result -> step = Step.CLEARING);
+            case CLEARING -> purge(to, window().move().slots(), source, Step.MARKING);
             case MARKING -> {
                 if (!isGivingAway(to) && !isTakingOver(from) && mayMove && isDueToMark(from, to)) {
-                    mark(to, SlotMark.Kind.IMPORTING, source, result -> step = result.done() ? BEGINNING : step);
+                    mark(to, SlotMark.Kind.IMPORTING, source, result -> step = result.done() ? Step.BEGINNING : step);
                 }
             }
             case BEGINNING -> {
@@ -154,7 +162,8 @@ final class CopyRun extends WindowRun {
                     slice(from, to, CopyStep.GO_ON);
                 }
             }
-            default -> finish(from, to);
+            case FINISHING -> finish(from, to);
+            case COMMITTING, SETTLED -> throw new IllegalStateException(step + " in " + window());
         }
     }
 
@@ -197,14 +206,14 @@ final class CopyRun extends WindowRun {
                 // One large value alone is no reason to have writes wait.
                 idleSlices++;
             }
-            step = figures.left() == 0 || idleSlices >= MOST_IDLE_SLICES ? FINISHING : COPYING;
+            step = figures.left() == 0 || idleSlices >= MOST_IDLE_SLICES ? Step.FINISHING : Step.COPYING;
         });
     }
 
     private void finish(Shard from, Shard to) {
         if (awaitsReplica(to)) {
             // The copy follows what changes meanwhile; nobody's writes wait.
-            step = COPYING;
+            step = Step.COPYING;
             trouble = "no replica of shard " + to.id() + " keeps up with "
                     + to.primary().address() + ", so the keys are safer where they are";
             retryAfter(PROBLEM_MILLIS);
@@ -217,22 +226,22 @@ final class CopyRun extends WindowRun {
             if (MoveFigures.of(result.figures()).left() == 0) {
                 finishedEpochs = epochs;
                 copied = HistoryPoint.of(result.figures());
-                step = COMMITTING;
+                step = Step.COMMITTING;
             } else {
                 // Too many changes for the time that writes may wait: they go on, and so does the copy.
-                step = COPYING;
+                step = Step.COPYING;
                 idleSlices = 0;
                 if (finishMillis == LONGEST_FINISH_MILLIS) {
-                    met = Optional.of(tooFast(from));
+                    failure = Optional.of(tooFast(from));
                 }
                 finishMillis = Math.min(LONGEST_FINISH_MILLIS, 2 * finishMillis);
             }
         });
     }
 
-    private Met tooFast(Shard from) {
+    private MigrationFailure tooFast(Shard from) {
         MoveProblem problem = MoveProblem.KEYS_CHANGE_TOO_FAST;
-        return new Met(
+        return new MigrationFailure(
                 problem,
                 problem.say("keys in slots " + window().move().slots() + " of shard " + from.id()
                         + " change faster than they are copied, even while writes wait for " + LONGEST_FINISH_MILLIS
@@ -243,7 +252,7 @@ final class CopyRun extends WindowRun {
         return new MoveLimits(0, millis, 1, 0);
     }
 
-    private void send(Shard from, Shard to, CopyStep what, MoveLimits limits, Then then) {
+    private void send(Shard from, Shard to, CopyStep what, MoveLimits limits, Consumer<MigrationPort.Result> then) {
         Order order = copyOrder(to, what, limits);
         order(from.primary(), from.id(), order, limits.maxMillis() + ORDER_MILLIS, result -> {
             if (result.done()) {
@@ -253,7 +262,7 @@ final class CopyRun extends WindowRun {
                 then.accept(result);
             } else {
                 restart();
-                if (met.isPresent()) {
+                if (failure.isPresent()) {
                     retryAfter(PROBLEM_MILLIS);
                 }
             }
@@ -283,11 +292,6 @@ final class CopyRun extends WindowRun {
         return shard.replicas().stream().anyMatch(port::isUp);
     }
 
-    /** What follows an order that was carried out. */
-    private interface Then {
-        void accept(MigrationPort.Result result);
-    }
-
     /**
      * The source's writes wait. If the record does not come soon everything begins again, through the log: nobody knows whether a
      * record that did not come will, and writes must not go on before it cannot.
@@ -308,14 +312,14 @@ final class CopyRun extends WindowRun {
             case STOPPING -> {
                 if (port.isChanging(from.id()) || !port.servesAsPrimary(from.primary())) {
                     // Whoever copies still loses its connection to the target, and its right to mark anything.
-                    step = CLEARING;
+                    step = Step.CLEARING;
                 } else {
                     stop(from, to);
                 }
             }
             case CLEARING -> {
                 if (isLost(to)) {
-                    step = SETTLED;
+                    step = Step.SETTLED;
                 } else if (!port.isChanging(to.id())) {
                     // What somebody has given to the target by other means, or is about to, is no copy.
                     SlotSet copied = window().move()
@@ -323,10 +327,10 @@ final class CopyRun extends WindowRun {
                             .minus(port.owned(to.primary()))
                             .minus(ManualMoves.towardsTarget(port, window().move()));
                     if (copied.isEmpty()) {
-                        step = SETTLED;
+                        step = Step.SETTLED;
                         return;
                     }
-                    purge(to, copied, source, SETTLED);
+                    purge(to, copied, source, Step.SETTLED);
                 }
             }
             default -> {}
@@ -338,7 +342,7 @@ final class CopyRun extends WindowRun {
         Order order = copyOrder(to, CopyStep.STOP, limits(ORDER_MILLIS));
         order(from.primary(), from.id(), order, 2 * ORDER_MILLIS, result -> {
             if (result.done() || MoveProblem.of(result.text()).isPresent()) {
-                step = CLEARING;
+                step = Step.CLEARING;
             }
         });
     }

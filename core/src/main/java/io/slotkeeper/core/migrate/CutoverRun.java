@@ -26,11 +26,13 @@ import java.util.OptionalLong;
  * <p>When the source's agent cannot switch the slots, or the source is changing its primary, the target's agent takes them, and all
  * nodes hear it from there.
  */
-final class CutoverRun extends WindowRun {
-    private static final int SWITCHING = 0;
-    private static final int TELLING = 1;
-    private static final int PURGING = 2;
-    private static final int SETTLED = 3;
+final class CutoverRun extends WindowRun<CutoverRun.Step> {
+    enum Step {
+        SWITCHING,
+        ANNOUNCING,
+        PURGING,
+        SETTLED
+    }
 
     /** An order to switch that got lost is repeated so soon: the source's writes wait for it. */
     private static final long SWITCH_MILLIS = 800;
@@ -61,7 +63,7 @@ final class CutoverRun extends WindowRun {
     private boolean warned;
 
     CutoverRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
-        super(port, budget, pace, operation, window);
+        super(port, budget, pace, operation, window, Step.SWITCHING);
         this.copied = new CopyMark(port, operation, window, targetShard());
         // The source's writes may be waiting: no other window may have them go on before the slots are given away.
         insistOnWay();
@@ -80,29 +82,29 @@ final class CutoverRun extends WindowRun {
 
     /** Also while an order is under way: the target may change its primary twice in that time. */
     @Override
-    WindowRun follow(MoveWindow now) {
+    public MigrationEngine follow(MoveWindow now) {
         copied.follow(targetShard());
         return super.follow(now);
     }
 
     @Override
-    boolean carries(MoveWindow.State state) {
+    public boolean handles(MoveWindow.State state) {
         return state == MoveWindow.State.SWITCHED;
     }
 
     @Override
-    boolean isSettled() {
-        return step == SETTLED;
+    public boolean isSettled() {
+        return step == Step.SETTLED;
     }
 
     @Override
-    boolean isUntouched() {
-        return false;
+    Step restartStep() {
+        return Step.SWITCHING;
     }
 
     @Override
-    boolean isHandingOver() {
-        return step == SWITCHING && (!givenAlone || ordering);
+    public boolean isHandingOver() {
+        return step == Step.SWITCHING && (!givenAlone || ordering);
     }
 
     @Override
@@ -118,34 +120,34 @@ final class CutoverRun extends WindowRun {
     }
 
     @Override
-    void goOn(Shard from, Shard to, boolean mayMove) {
-        if (step != SETTLED && isTakenFrom(to)) {
+    void runStep(Shard from, Shard to, boolean mayMove) {
+        if (step != Step.SETTLED && isTakenFrom(to)) {
             closeWithoutTarget(from, to);
             return;
         }
-        if (step != SETTLED && !copied.keepInLog()) {
+        if (step != Step.SETTLED && !copied.keepInLog()) {
             return;
         }
-        if (isLost(from) && step == PURGING) {
-            step = SETTLED;
-        } else if (isLost(from) && step == SWITCHING && targetTold) {
-            step = TELLING;
+        if (isLost(from) && step == Step.PURGING) {
+            step = Step.SETTLED;
+        } else if (isLost(from) && step == Step.SWITCHING && targetTold) {
+            step = Step.ANNOUNCING;
             budget.leave(window().number());
         }
         switch (step) {
             case SWITCHING -> switchOwner(from, to);
-            case TELLING -> tellOthers(to);
+            case ANNOUNCING -> tellOthers(to, Step.PURGING);
             case PURGING -> {
                 // What a primary lacks that is about to be replaced says nothing of its successor.
                 if (!port.isChanging(from.id()) && !port.isChanging(to.id()) && !isUnproven(to) && owns(to)) {
                     if (wholeEpochs.equals(epochs(from, to))) {
-                        purge(from, window().move().slots(), target, SETTLED);
+                        purge(from, window().move().slots(), target, Step.SETTLED);
                     } else if (!copied.isAsking()) {
                         restore(from, to);
                     }
                 }
             }
-            default -> {}
+            case SETTLED -> {}
         }
     }
 
@@ -181,7 +183,7 @@ final class CutoverRun extends WindowRun {
                 switchFailed = !result.done();
                 budget.endTaking(window().number());
                 if (result.done()) {
-                    step = TELLING;
+                    step = Step.ANNOUNCING;
                     budget.leave(window().number());
                     if (!budget.mayOverlap(from, to)) {
                         budget.beginCleanup(window().number(), target);
@@ -312,7 +314,7 @@ final class CutoverRun extends WindowRun {
     private void closeWithoutTarget(Shard from, Shard to) {
         SlotSet copies = window().move().slots().minus(from.slots());
         if (isLost(from) || copies.isEmpty()) {
-            step = SETTLED;
+            step = Step.SETTLED;
         } else if (port.isChanging(from.id()) || !serves(from)) {
             return;
         } else if (port.owned(from.primary()).intersects(copies)) {
@@ -323,7 +325,7 @@ final class CutoverRun extends WindowRun {
                     .ownerOf(copies.first())
                     .map(shard -> shard.primary().id())
                     .orElse(target);
-            purge(from, copies, heir, SETTLED);
+            purge(from, copies, heir, Step.SETTLED);
         }
     }
 }

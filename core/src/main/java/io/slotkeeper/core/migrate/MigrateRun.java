@@ -6,7 +6,6 @@ import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MoveFigures;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -17,7 +16,6 @@ import io.slotkeeper.core.record.WindowHandedOver;
 import io.slotkeeper.core.record.WindowTurned;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The beginning of every window, and the way of those whose target holds keys of the slots already: somebody has begun to move
@@ -37,30 +35,27 @@ import java.util.OptionalLong;
  * <p>While a shard is changing its primary nothing is ordered to its nodes; the target is told that it owns the slots even
  * then, since the source's next primary waits to hear of it.
  */
-final class MigrateRun extends WindowRun {
-    /** Steps of HANDED_OVER. */
-    private static final int TELLING_TARGET = 0;
-
-    private static final int TELLING_SOURCE = 1;
-    private static final int TELLING_OTHERS = 2;
-
-    /** Steps of TAKING_BACK. */
-    private static final int CLOSING_SOURCE = 0;
-
-    private static final int CLOSING_TARGET = 1;
-
-    /** The last step of every state that ends with closing. */
-    private static final int SETTLED = 3;
-
-    /** Steps of OPEN. */
-    private static final int LOOKING = 0;
-
-    private static final int COUNTING = 1;
-    private static final int MARKING_TARGET = 2;
-    private static final int MARKING_SOURCE = 3;
-    private static final int MOVING = 4;
-    private static final int DRAINED = 5;
-    private static final int ENTRUSTING = 6;
+final class MigrateRun extends WindowRun<MigrateRun.Step> {
+    enum Step {
+        // OPEN
+        LOOKING,
+        COUNTING,
+        ENTRUSTING,
+        MARKING_TARGET,
+        MARKING_SOURCE,
+        MOVING,
+        DRAINED,
+        // HANDED_OVER
+        ASSIGNING_ON_TARGET,
+        ASSIGNING_ON_SOURCE,
+        ANNOUNCING,
+        // TAKING_BACK
+        CLOSING_SOURCE,
+        CLOSING_TARGET,
+        CLOSED,
+        /** The end of HANDED_OVER and TAKING_BACK. */
+        SETTLED
+    }
 
     private final Preflight preflight = new Preflight(this);
     private final AtomicTrials trials;
@@ -88,31 +83,49 @@ final class MigrateRun extends WindowRun {
             long bigKeyBytes,
             long expectedBytes,
             boolean inherited) {
-        super(port, budget, pace, operation, window);
+        super(port, budget, pace, operation, window, firstStep(window));
         this.trials = trials;
         this.bigKeyBytes = bigKeyBytes;
         this.expectedBytes = expectedBytes;
         this.inherited = inherited;
     }
 
+    private static Step firstStep(MoveWindow window) {
+        return switch (window.state()) {
+            case HANDED_OVER -> Step.ASSIGNING_ON_TARGET;
+            case TAKING_BACK -> Step.CLOSING_SOURCE;
+            default -> Step.LOOKING;
+        };
+    }
+
     @Override
-    boolean carries(MoveWindow.State state) {
+    Step restartStep() {
+        return firstStep(window());
+    }
+
+    @Override
+    public boolean finishesOnAbort() {
+        return true;
+    }
+
+    @Override
+    public boolean handles(MoveWindow.State state) {
         return !state.isCopy() && state != MoveWindow.State.ATOMIC;
     }
 
     @Override
-    boolean isSettled() {
-        return window().state() != MoveWindow.State.OPEN && step == SETTLED;
+    public boolean isSettled() {
+        return step == Step.SETTLED;
     }
 
     /** The source has not been told to send anybody to the target, and no key was found there. */
     @Override
-    boolean isUntouched() {
+    public boolean isUntouched() {
         return window().state() == MoveWindow.State.OPEN && !inherited && !targetNeeded && !ordering;
     }
 
     @Override
-    boolean isUnmarked() {
+    public boolean isUnmarked() {
         return window().state() == MoveWindow.State.OPEN
                 && !targetNeeded
                 && ManualMoves.areRuledOut(port, window().move())
@@ -127,7 +140,7 @@ final class MigrateRun extends WindowRun {
     }
 
     @Override
-    void goOn(Shard from, Shard to, boolean mayMove) {
+    void runStep(Shard from, Shard to, boolean mayMove) {
         switch (window().state()) {
             case OPEN -> open(from, to, mayMove);
             case HANDED_OVER -> close(from, to);
@@ -149,12 +162,12 @@ final class MigrateRun extends WindowRun {
             case COUNTING -> count(from, to);
             case MARKING_TARGET -> {
                 if (!isGivingAway(to)) {
-                    set(to, SlotMark.Kind.IMPORTING, source);
+                    set(to, SlotMark.Kind.IMPORTING, source, Step.MARKING_SOURCE);
                 }
             }
             case MARKING_SOURCE -> {
                 targetNeeded = true;
-                set(from, SlotMark.Kind.MIGRATING, target);
+                set(from, SlotMark.Kind.MIGRATING, target, Step.MOVING);
             }
             case ENTRUSTING -> {
                 // Not before its turn: until the nodes have said who owns the slots, no primary of theirs is replaced.
@@ -171,7 +184,8 @@ final class MigrateRun extends WindowRun {
                     moveKeys(from, to);
                 }
             }
-            default -> port.propose(new WindowHandedOver(operation(), window().number(), moved, bytes));
+            case DRAINED -> port.propose(new WindowHandedOver(operation(), window().number(), moved, bytes));
+            default -> throw new IllegalStateException(step + " in " + window());
         }
     }
 
@@ -180,7 +194,7 @@ final class MigrateRun extends WindowRun {
         if (!preflight.isPassed() && !mayHaveBegun(from)) {
             preflight.checkWholeSlots(from, to, trials.mayTry() && !budget.isThrottled());
         } else if (serves(from)) {
-            look(from, () -> step = COUNTING);
+            look(from, () -> step = Step.COUNTING);
         }
     }
 
@@ -203,20 +217,20 @@ final class MigrateRun extends WindowRun {
         }
         Order order = new SlotOrder.CountKeys(window().move().slots());
         order(to.primary(), to.id(), order, ORDER_MILLIS, result -> {
-            if (!result.done() || isTooLarge(result, to)) {
+            if (!result.done() || !preflight.checkMemory(result, to, expectedBytes)) {
                 return;
             }
             boolean empty = result.figures().getOrDefault(SlotOrder.CountKeys.KEYS, 1L) == 0;
             if (empty && !mayHaveBegun(from) && !preflight.isPassed()) {
-                step = LOOKING;
+                step = Step.LOOKING;
             } else if (empty && !mayHaveBegun(from)) {
                 if (MoveChecks.isAtomic(result) && trials.mayTry() && !budget.isThrottled() && hasReplicaInTime(to)) {
-                    step = ENTRUSTING;
+                    step = Step.ENTRUSTING;
                 } else {
                     port.propose(new WindowCopying(operation(), window().number()));
                 }
             } else {
-                step = MARKING_TARGET;
+                step = Step.MARKING_TARGET;
             }
         });
     }
@@ -229,21 +243,6 @@ final class MigrateRun extends WindowRun {
         return shard.replicas().isEmpty() || port.hasReplicaInTime(shard.primary());
     }
 
-    /** Then nothing is begun: the target would evict keys, or refuse its clients' writes. */
-    private boolean isTooLarge(MigrationPort.Result counted, Shard to) {
-        OptionalLong left = PlanWeighing.memoryLeft(counted);
-        boolean tooLarge = left.isPresent() && left.getAsLong() < expectedBytes;
-        if (tooLarge) {
-            MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
-            met = Optional.of(new Met(
-                    problem,
-                    problem.say("the next " + window().move().slots().size() + " slots take about " + expectedBytes
-                            + " bytes, and shard " + to.id() + " has room for " + left.getAsLong())));
-            retryAfter(PROBLEM_MILLIS);
-        }
-        return tooLarge;
-    }
-
     /** Then the slots are marked before anything else is checked: keys on the target must stay reachable. */
     private boolean mayHaveBegun(Shard from) {
         return targetNeeded
@@ -254,28 +253,28 @@ final class MigrateRun extends WindowRun {
     }
 
     private void close(Shard from, Shard to) {
-        if (step != SETTLED && isTakenFrom(to)) {
+        if (step != Step.SETTLED && isTakenFrom(to)) {
             closeWithoutTarget(from);
             return;
         }
-        if (isLost(from) && step == TELLING_SOURCE) {
-            step = TELLING_OTHERS;
+        if (isLost(from) && step == Step.ASSIGNING_ON_SOURCE) {
+            step = Step.ANNOUNCING;
             return;
         }
         switch (step) {
-            case TELLING_TARGET -> {
+            case ASSIGNING_ON_TARGET -> {
                 if (outranks(to, from)) {
-                    set(to, SlotMark.Kind.NODE, target);
+                    set(to, SlotMark.Kind.NODE, target, Step.ASSIGNING_ON_SOURCE);
                 }
             }
-            case TELLING_SOURCE -> {
+            case ASSIGNING_ON_SOURCE -> {
                 if (leftovers) {
                     moveKeys(from, to);
                 } else {
-                    set(from, SlotMark.Kind.NODE, target);
+                    set(from, SlotMark.Kind.NODE, target, Step.ANNOUNCING);
                 }
             }
-            case TELLING_OTHERS -> tellOthers(to);
+            case ANNOUNCING -> tellOthers(to, Step.SETTLED);
             default -> {}
         }
     }
@@ -283,44 +282,45 @@ final class MigrateRun extends WindowRun {
     /** The source sends nobody to a node that is lost. */
     private void closeWithoutTarget(Shard from) {
         if (isLost(from)) {
-            step = SETTLED;
+            step = Step.SETTLED;
             return;
         }
         SlotMark stable = new SlotMark(SlotMark.Kind.STABLE, window().move().slots(), source);
-        mark(from, stable, ORDER_MILLIS, closed -> step = closed.done() ? SETTLED : step);
+        mark(from, stable, ORDER_MILLIS, closed -> step = closed.done() ? Step.SETTLED : step);
     }
 
     private void takeBack(Shard from, Shard to) {
         if (isTaken(from)) {
             // Marks of slots that belong to no window are closed anyway.
-            step = SETTLED;
+            step = Step.SETTLED;
             return;
         }
-        Shard next = step == CLOSING_SOURCE ? from : to;
-        if (step > CLOSING_TARGET) {
-            step = SETTLED;
+        if (step == Step.CLOSED || step == Step.SETTLED) {
+            step = Step.SETTLED;
             return;
         }
+        Shard shard = step == Step.CLOSING_SOURCE ? from : to;
+        Step next = step == Step.CLOSING_SOURCE ? Step.CLOSING_TARGET : Step.CLOSED;
         SlotSet marked = window().move().slots();
-        if (step == CLOSING_SOURCE) {
+        if (step == Step.CLOSING_SOURCE) {
             // What somebody moves to another node by hand is none of this window's business.
             marked = marked.minus(ManualMoves.elsewhere(port, window().move()));
         }
-        if (isLost(next) || marked.isEmpty()) {
-            step++;
+        if (isLost(shard) || marked.isEmpty()) {
+            step = next;
         } else {
-            set(next, new SlotMark(SlotMark.Kind.STABLE, marked, source));
+            set(shard, new SlotMark(SlotMark.Kind.STABLE, marked, source), next);
         }
     }
 
-    private void set(Shard shard, SlotMark.Kind kind, NodeId other) {
-        set(shard, new SlotMark(kind, window().move().slots(), other));
+    private void set(Shard shard, SlotMark.Kind kind, NodeId other, Step next) {
+        set(shard, new SlotMark(kind, window().move().slots(), other), next);
     }
 
-    private void set(Shard shard, SlotMark mark) {
+    private void set(Shard shard, SlotMark mark, Step next) {
         mark(shard, mark, ORDER_MILLIS, result -> {
             if (result.done()) {
-                step++;
+                step = next;
             } else if (result.text().startsWith(KeysLeft.CODE)) {
                 keysFound();
             }
@@ -331,7 +331,7 @@ final class MigrateRun extends WindowRun {
         targetNeeded = true;
         if (window().state() == MoveWindow.State.TAKING_BACK && isInVain()) {
             // There is nowhere to bring them, and nobody to bring the others.
-            step = SETTLED;
+            step = Step.SETTLED;
         } else if (window().state() == MoveWindow.State.TAKING_BACK) {
             port.propose(new WindowTurned(operation(), window().number(), false));
         } else {
@@ -368,14 +368,14 @@ final class MigrateRun extends WindowRun {
             boolean same = sending.equals(source) && receiving.equals(target);
             if (result.done() && figures.left() == 0 && same) {
                 leftovers = false;
-                step = window().state() == MoveWindow.State.OPEN ? DRAINED : step;
+                step = window().state() == MoveWindow.State.OPEN ? Step.DRAINED : step;
                 trouble = "";
             } else if (!result.done()) {
-                met = Met.of(from.primary(), true, result.text());
+                failure = MigrationFailure.of(from.primary(), true, result.text());
                 retrySoon(from.primary().address() + ": " + result.text());
-                if (same && met.isEmpty() && window().state() == MoveWindow.State.OPEN) {
+                if (same && failure.isEmpty() && window().state() == MoveWindow.State.OPEN) {
                     // A node that forgets the other one, if only for a moment, drops its marks.
-                    step = MARKING_TARGET;
+                    step = Step.MARKING_TARGET;
                 }
             }
         });

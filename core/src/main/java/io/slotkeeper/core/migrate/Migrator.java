@@ -36,9 +36,9 @@ public final class Migrator implements MovesUnderWay {
     private final MigrationPort port;
     private final MigrationOptions options;
     private final Lifecycle lifecycle;
-    private final Map<Integer, WindowRun> runs = new TreeMap<>();
+    private final Map<Integer, MigrationEngine> runs = new TreeMap<>();
     /** Runs of windows that are no more, while an order of theirs is under way. */
-    private final List<WindowRun> ending = new ArrayList<>();
+    private final List<MigrationEngine> ending = new ArrayList<>();
 
     private Budget budget;
     private Pace pace = new Pace();
@@ -138,23 +138,23 @@ public final class Migrator implements MovesUnderWay {
     }
 
     private void followJournal(Operation operation, boolean inherited) {
-        List<WindowRun> ended = runs.values().stream()
+        List<MigrationEngine> ended = runs.values().stream()
                 .filter(run -> operation
                         .journal()
                         .window(run.window().number())
-                        .filter(window -> run.carries(window.state()))
+                        .filter(window -> run.handles(window.state()))
                         .isEmpty())
                 .toList();
-        for (WindowRun run : ended) {
+        for (MigrationEngine run : ended) {
             runs.remove(run.window().number());
             budget.leave(run.window().number());
             ending.add(run);
         }
-        ending.removeIf(run -> !run.ordering);
+        ending.removeIf(run -> !run.hasPendingCommand());
         for (MoveWindow window : operation.journal().windows()) {
             if (runs.containsKey(window.number())
                     || !isStillOrdered(window.move().slots())) {
-                WindowRun run = runs.computeIfAbsent(window.number(), n -> newRun(operation, window, inherited));
+                MigrationEngine run = runs.computeIfAbsent(window.number(), n -> newEngine(operation, window, inherited));
                 runs.put(window.number(), run.follow(window));
             }
         }
@@ -165,7 +165,7 @@ public final class Migrator implements MovesUnderWay {
         return ending.stream().anyMatch(run -> run.window().move().slots().intersects(slots));
     }
 
-    private WindowRun newRun(Operation operation, MoveWindow window, boolean inherited) {
+    private MigrationEngine newEngine(Operation operation, MoveWindow window, boolean inherited) {
         return switch (window.state()) {
             case ATOMIC -> new AtomicRun(port, budget, pace, trials, operation.id(), window);
             case COPYING, DISCARDING -> new CopyRun(port, budget, pace, operation.id(), window);
@@ -185,10 +185,10 @@ public final class Migrator implements MovesUnderWay {
     }
 
     /** A copy that is to be aborted stops at once; keys that were moved one by one must all go on. */
-    private static boolean mayMove(Operation operation, WindowRun run) {
+    private static boolean mayMove(Operation operation, MigrationEngine run) {
         return switch (operation.state()) {
             case PAUSED -> !hasProblem(operation);
-            case ABORTING -> run instanceof MigrateRun;
+            case ABORTING -> run.finishesOnAbort();
             case QUEUED, RUNNING, DONE, ABORTED -> true;
         };
     }
@@ -202,19 +202,19 @@ public final class Migrator implements MovesUnderWay {
                 || (operation.state() == OperationState.PAUSED && !hasProblem(operation));
         if (!goesOn) {
             // What is met now need not be there any more when the operation goes on.
-            runs.values().forEach(WindowRun::takeProblem);
+            runs.values().forEach(MigrationEngine::takeFailure);
             return;
         }
-        for (WindowRun run : runs.values()) {
-            Optional<WindowRun.Met> met = run.takeProblem();
-            if (met.isPresent()) {
-                MoveProblem problem = met.get().problem();
+        for (MigrationEngine run : runs.values()) {
+            Optional<MigrationFailure> failure = run.takeFailure();
+            if (failure.isPresent()) {
+                MoveProblem problem = failure.get().problem();
                 lifecycle.change(
                         operation,
                         OperationState.PAUSED,
                         problem.name(),
                         problem.sentence(
-                                met.get().text() + " (" + way(run.window().move()) + ")"));
+                                failure.get().text() + " (" + way(run.window().move()) + ")"));
                 return;
             }
         }
@@ -230,7 +230,7 @@ public final class Migrator implements MovesUnderWay {
 
     private void closeSettled(Operation operation) {
         List<Integer> settled = runs.values().stream()
-                .filter(WindowRun::isSettled)
+                .filter(MigrationEngine::isSettled)
                 .map(run -> run.window().number())
                 .filter(number -> !port.isProposing(operation.id(), number))
                 .toList();
@@ -241,7 +241,7 @@ public final class Migrator implements MovesUnderWay {
 
     private void takeBackUntouched(Operation operation) {
         runs.values().stream()
-                .filter(WindowRun::isUntouched)
+                .filter(MigrationEngine::isUntouched)
                 .forEach(run -> port.propose(
                         new WindowTurned(operation.id(), run.window().number(), true)));
     }
@@ -255,7 +255,7 @@ public final class Migrator implements MovesUnderWay {
     @Override
     public SlotSet unmarkedSlots() {
         SlotSet slots = SlotSet.empty();
-        for (WindowRun run : runs.values()) {
+        for (MigrationEngine run : runs.values()) {
             slots = run.isUnmarked() ? slots.union(run.window().move().slots()) : slots;
         }
         return slots;
@@ -264,7 +264,7 @@ public final class Migrator implements MovesUnderWay {
     @Override
     public boolean isHandingOver(String shard) {
         return runs.values().stream()
-                .filter(WindowRun::isHandingOver)
+                .filter(MigrationEngine::isHandingOver)
                 .map(run -> run.window().move())
                 .anyMatch(move -> move.from().equals(shard) || move.to().equals(shard));
     }
@@ -273,7 +273,7 @@ public final class Migrator implements MovesUnderWay {
     public long movedInOpenWindows() {
         return runs.values().stream()
                 .filter(run -> run.window().isOpen())
-                .mapToLong(WindowRun::moved)
+                .mapToLong(MigrationEngine::moved)
                 .sum();
     }
 
@@ -281,14 +281,14 @@ public final class Migrator implements MovesUnderWay {
     public long bytesInOpenWindows() {
         return runs.values().stream()
                 .filter(run -> run.window().isOpen())
-                .mapToLong(WindowRun::bytes)
+                .mapToLong(MigrationEngine::bytes)
                 .sum();
     }
 
     /** What keeps the current operation from going on, one clause; empty when nothing does. */
     public Optional<String> trouble() {
         return Stream.concat(
-                        runs.values().stream().map(WindowRun::trouble), Stream.of(scout.trouble(), opener.trouble()))
+                        runs.values().stream().map(MigrationEngine::trouble), Stream.of(scout.trouble(), opener.trouble()))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .or(() -> port.state().operations().current().flatMap(this::movedByOthers));

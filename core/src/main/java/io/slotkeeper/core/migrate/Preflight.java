@@ -23,11 +23,11 @@ final class Preflight {
 
     private static final Order QUESTION = new SlotOrder.CountKeys(SlotSet.empty());
 
-    private final WindowRun run;
+    private final WindowRun<?> run;
     private boolean passed;
     private OptionalLong failingSinceNanos = OptionalLong.empty();
 
-    Preflight(WindowRun run) {
+    Preflight(WindowRun<?> run) {
         this.run = run;
     }
 
@@ -57,6 +57,20 @@ final class Preflight {
     /** Asks both primaries before keys move one by one. */
     void checkKeyByKey(Shard from, Shard to) {
         check(from, to, (source, target) -> false);
+    }
+
+    /** Returns whether the target has room for the batch. Without it the target would evict keys or reject writes. */
+    boolean checkMemory(MigrationPort.Result counted, Shard to, long expectedBytes) {
+        OptionalLong left = PlanWeighing.memoryLeft(counted);
+        if (left.isEmpty() || left.getAsLong() >= expectedBytes) {
+            return true;
+        }
+        MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
+        String text = "the next " + run.window().move().slots().size() + " slots take about " + expectedBytes
+                + " bytes, and shard " + to.id() + " has room for " + left.getAsLong();
+        run.failure = Optional.of(new MigrationFailure(problem, problem.say(text)));
+        run.retryAfter(WindowRun.PROBLEM_MILLIS);
+        return false;
     }
 
     private void check(Shard from, Shard to, BiPredicate<MigrationPort.Result, MigrationPort.Result> isCopied) {
@@ -96,7 +110,7 @@ final class Preflight {
         MoveObstacle first = obstacles.get(0);
         MoveProblem problem = MoveProblem.valueOf(first.code());
         if (problem != MoveProblem.INDEXES_MISSING || run.port.now().millisSince(since) >= GRACE_MILLIS) {
-            run.met = Optional.of(new WindowRun.Met(problem, problem.say(first.text())));
+            run.failure = Optional.of(new MigrationFailure(problem, problem.say(first.text())));
         }
         run.trouble = first.text();
         run.retryAfter(WindowRun.PROBLEM_MILLIS);

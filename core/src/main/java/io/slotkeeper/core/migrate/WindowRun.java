@@ -6,9 +6,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveWindow;
-import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -20,13 +18,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Carries one window of the journal forward, one order at a time. Everything that it knows besides the journal can be lost:
- * a new leader begins at the first step of the state, and every order may be repeated. A new primary of either shard sends the
- * run back to the first step.
+ * The base of all engines: sends one command at a time, retries, and checks the preconditions that they share. A new state of the batch or a new
+ * primary of either shard restarts the engine at its first step.
  *
- * <p>What the steps are is up to the ways in which keys move: {@link CopyRun} with {@link CutoverRun}, {@link MigrateRun} and {@link AtomicRun}.
+ * @param <S> the steps of the engine
  */
-abstract class WindowRun {
+abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     static final long ORDER_MILLIS = 3000;
     private static final long RETRY_MILLIS = 100;
     /** What people have to mend is not tried more often. */
@@ -40,7 +37,7 @@ abstract class WindowRun {
     final Pace pace;
     private final long operation;
     private MoveWindow window;
-    int step;
+    S step;
     boolean ordering;
     long retryAtNanos;
     NodeId source;
@@ -48,47 +45,17 @@ abstract class WindowRun {
     long moved;
     long bytes;
     String trouble = "";
-    Optional<Met> met = Optional.empty();
+    Optional<MigrationFailure> failure = Optional.empty();
     private final Announcement announcement = new Announcement(this);
 
-    /** A problem, and how the agent put it. */
-    record Met(MoveProblem problem, String text) {
-        /** The problem in an agent's failure; empty if a retry may succeed. */
-        static Optional<Met> of(Node node, boolean isSource, String failure) {
-            return MoveProblem.of(failure)
-                    .map(problem -> new Met(problem, failure))
-                    .or(() -> Optional.of(isSource ? MoveProblem.SOURCE_REFUSES : MoveProblem.TARGET_REFUSES)
-                            .filter(problem -> CommandRefusal.isIn(failure))
-                            .map(problem -> new Met(problem, problem.say(node.label() + ": " + failure))));
-        }
-    }
-
-    WindowRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
+    WindowRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window, S firstStep) {
         this.port = port;
         this.budget = budget;
         this.pace = pace;
         this.operation = operation;
         this.window = window;
+        this.step = firstStep;
         this.retryAtNanos = port.now().nanos();
-    }
-
-    /** Whether the run is made for windows in that state. */
-    abstract boolean carries(MoveWindow.State state);
-
-    /** All nodes know the end: the window can be closed. */
-    abstract boolean isSettled();
-
-    /** The window can be taken back by a record at this moment, since no client has been sent to the target. */
-    abstract boolean isUntouched();
-
-    /** The journal allows for keys that have moved one by one, but nobody has begun that. */
-    boolean isUnmarked() {
-        return false;
-    }
-
-    /** Writes of both shards wait for a change of owner, or soon will. */
-    boolean isHandingOver() {
-        return false;
     }
 
     /** An order is under way, or it is too early for the next one. */
@@ -96,8 +63,11 @@ abstract class WindowRun {
         return ordering || port.now().nanos() < retryAtNanos;
     }
 
-    /** Goes as far as it can without an answer. Neither an order nor a record about the window is under way. */
-    abstract void goOn(Shard from, Shard to, boolean mayMove);
+    /** The step at which the engine restarts. */
+    abstract S restartStep();
+
+    /** Runs the current step. No command and no record about the batch is pending. */
+    abstract void runStep(Shard from, Shard to, boolean mayMove);
 
     /** Somebody has moved slots of the window by other means: it is taken back, and the slot map will follow the nodes. */
     final boolean isTakenAway(Shard from) {
@@ -214,11 +184,12 @@ abstract class WindowRun {
 
     /** The state or a primary has changed: the run begins again at the first step. */
     void restart() {
-        step = 0;
+        step = restartStep();
         announcement.restart();
     }
 
-    final MoveWindow window() {
+    @Override
+    public final MoveWindow window() {
         return window;
     }
 
@@ -226,39 +197,45 @@ abstract class WindowRun {
         return operation;
     }
 
-    /** Keys that have arrived, as far as this leader has seen. */
-    final long moved() {
+    @Override
+    public final boolean hasPendingCommand() {
+        return ordering;
+    }
+
+    @Override
+    public final long moved() {
         return moved;
     }
 
-    final long bytes() {
+    @Override
+    public final long bytes() {
         return bytes;
     }
 
-    /** What keeps the window from going on; empty when nothing does. */
-    final String trouble() {
+    @Override
+    public final String trouble() {
         return trouble;
     }
 
-    /** What the last order to move keys met, if the operation cannot get over it by itself; told once. */
-    final Optional<Met> takeProblem() {
-        Optional<Met> last = met;
-        met = Optional.empty();
+    @Override
+    public final Optional<MigrationFailure> takeFailure() {
+        Optional<MigrationFailure> last = failure;
+        failure = Optional.empty();
         return last;
     }
 
-    /** Takes in the journal's present idea of the window. Returns the run that carries it from there. */
-    WindowRun follow(MoveWindow now) {
-        if (now.state() != window.state()) {
-            window = now;
+    @Override
+    public MigrationEngine follow(MoveWindow current) {
+        if (current.state() != window.state()) {
+            window = current;
             retryAtNanos = port.now().nanos();
             restart();
         }
         return this;
     }
 
-    /** Goes as far as it can without an answer. */
-    final void advance(boolean mayMove) {
+    @Override
+    public final void advance(boolean mayMove) {
         SlotMove move = window.move();
         Shard from = port.state().map().shard(move.from()).orElseThrow();
         Shard to = port.state().map().shard(move.to()).orElseThrow();
@@ -270,11 +247,11 @@ abstract class WindowRun {
             source = from.primary().id();
             target = to.primary().id();
         }
-        goOn(from, to, mayMove);
+        runStep(from, to, mayMove);
     }
 
     /** Deletes the copies that a shard's primary holds; then the run is at another step. */
-    final void purge(Shard shard, SlotSet slots, NodeId owner, int next) {
+    final void purge(Shard shard, SlotSet slots, NodeId owner, S next) {
         workOnCopies(shard, new SlotOrder.PurgeSlots(slots, owner, Budget.SLICE_MILLIS), figures -> {
             if (figures.left() == 0) {
                 step = next;
@@ -316,10 +293,10 @@ abstract class WindowRun {
         }
     }
 
-    /** When all other nodes know who owns the slots, the run is at its next step. */
-    final void tellOthers(Shard to) {
+    /** Announces the new owner to all other nodes, and then continues with {@code next}. */
+    final void tellOthers(Shard to, S next) {
         if (announcement.isHeard(to)) {
-            step++;
+            step = next;
             // No answer is due that would take the run further before the next tick.
             port.wakeUp(1);
         }
@@ -339,7 +316,7 @@ abstract class WindowRun {
             ordering = false;
             if (!result.done()) {
                 retrySoon(node.address() + ": " + result.text());
-                met = Met.of(node, node.id().equals(from), result.text());
+                failure = MigrationFailure.of(node, node.id().equals(from), result.text());
             } else {
                 trouble = "";
             }
