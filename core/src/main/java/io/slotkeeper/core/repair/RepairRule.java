@@ -52,7 +52,7 @@ import java.util.function.Predicate;
  *               slots: a replica, or another primary if none can
  * </pre>
  */
-enum RepairRule {
+enum RepairRule implements Repair {
     FENCE(
             "SPLIT_CLAIM",
             "claims slots of another node",
@@ -181,7 +181,8 @@ enum RepairRule {
             c -> new Order.BumpEpoch(c.claimToOutrank().orElseThrow()));
 
     private static final RepairRule[] TABLE = values();
-    private static final long PATIENCE_MILLIS = 2000;
+    private static final long DELAY_MILLIS = 2000;
+    private static final long TIMEOUT_MILLIS = 5000;
     /** For a primary that cannot take a higher epoch: no message with the claim is on its way for so long. */
     private static final long CLAIM_LINGERS_MILLIS = 5000;
 
@@ -243,8 +244,27 @@ enum RepairRule {
         return this != UNFENCE;
     }
 
-    Order order(RepairCase repairCase) {
-        return order.apply(repairCase);
+    RepairIntent intent(RepairCase node) {
+        return new RepairIntent(this, node.shard().shard(), node.sight().node(), order.apply(node));
+    }
+
+    /** The repairs that keep writes safe or possible continue. */
+    @Override
+    public boolean runsInPause() {
+        return switch (this) {
+            case REQUIRE_REPLICAS, BUMP_EPOCH, OUTRANK, FENCE, ALLOW_SYNC, UNFENCE -> true;
+            default -> false;
+        };
+    }
+
+    @Override
+    public long timeoutMillis() {
+        return TIMEOUT_MILLIS;
+    }
+
+    @Override
+    public long validMillis() {
+        return NO_DEADLINE;
     }
 
     /** The stable code that stands in the history. */
@@ -263,10 +283,10 @@ enum RepairRule {
     }
 
     /** What may pass by itself is not repaired before it has lasted for so long. */
-    long patienceMillis(RepairCase repairCase) {
+    long delayMillis(RepairCase repairCase) {
         if (this == YIELD && Repairs.clings(repairCase) && Repairs.mayFeedPrimary(repairCase)) {
             return CLAIM_LINGERS_MILLIS;
         }
-        return this == REINTRODUCE || this == FORGET || this == RECLAIM ? PATIENCE_MILLIS : 0;
+        return this == REINTRODUCE || this == FORGET || this == RECLAIM ? DELAY_MILLIS : 0;
     }
 }

@@ -1,0 +1,128 @@
+package io.slotkeeper.core.repair;
+
+import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.record.Charge;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Sends the commands of all repairs, and applies maintenance pauses and deadlines to them. Each node has a {@link NodeDispatcher} for the priority
+ * and backoff of the {@link RepairRule}s. At most {@link #MAX_BUSY_NODES} nodes run such a rule at a time, the longest waiting first.
+ *
+ * <p>Not thread-safe: belongs to one leadership.
+ */
+public final class RepairDispatcher {
+    private static final int MAX_BUSY_NODES = 16;
+
+    /** A command that decides who owns slots expires quickly, because another node may have been promoted since. */
+    private static final long OWNER_CHANGE_VALID_MILLIS = 1000;
+
+    private final LoopContext context;
+    private final Map<String, NodeDispatcher> byAgent = new HashMap<>();
+
+    /** Includes every node that waits for a repair or runs one, so that the queue does not scan healthy nodes. */
+    private final Set<NodeDispatcher> active = new HashSet<>();
+
+    public RepairDispatcher(LoopContext context) {
+        this.context = context;
+    }
+
+    private NodeDispatcher of(Node node) {
+        return byAgent.computeIfAbsent(node.agent(), agent -> new NodeDispatcher(context));
+    }
+
+    /** Returns the rule whose command is due on a node that is up. */
+    Optional<RepairRule> next(RepairCase repairCase, Predicate<RepairRule> withheld) {
+        NodeDispatcher node = of(repairCase.sight().node());
+        Optional<RepairRule> due = node.select(repairCase, rule -> withheld.test(rule) || isPaused(rule, repairCase));
+        if (node.isActive()) {
+            active.add(node);
+        }
+        return due.filter(rule -> hasTurn(node) && !node.isBackingOff(rule) && !rule.isPutOff(repairCase));
+    }
+
+    private boolean hasTurn(NodeDispatcher node) {
+        active.removeIf(other -> !other.isActive());
+        long before = active.stream()
+                .filter(other -> other.isBusy() || other.isAheadOf(node))
+                .count();
+        return before < MAX_BUSY_NODES;
+    }
+
+    void onNodeDown(Node node) {
+        of(node).onNodeDown();
+    }
+
+    boolean isPaused(Repair repair, String shard) {
+        return !repair.runsInPause() && context.state().maintenance().isPaused(shard);
+    }
+
+    private boolean isPaused(RepairRule rule, RepairCase node) {
+        return isPaused(rule, node.shard().shard().id())
+                && !node.isForming()
+                && context.custody().charge() != Charge.TAKING_OVER
+                && !isNeededByOperation(rule, node.sight().node());
+    }
+
+    /** A pause does not stop an operation that adds or removes nodes, which would wait forever without these repairs. */
+    private boolean isNeededByOperation(RepairRule rule, Node node) {
+        Optional<OperationPlan> changesNodes = context.state()
+                .operations()
+                .current()
+                .map(Operation::plan)
+                .filter(plan -> plan.kind().changesNodes());
+        return switch (rule) {
+            case MEET, FORGET -> changesNodes.isPresent();
+            case CONFIGURE, FOLLOW ->
+                changesNodes.stream()
+                        .flatMap(plan -> Stream.concat(
+                                plan.nodes().stream(), plan.added().stream().flatMap(Shard::nodes)))
+                        .anyMatch(other -> other.id().equals(node.id()));
+            default -> false;
+        };
+    }
+
+    /** Sends the command of a rule that {@link #next} returned. The callback receives the outcome and the number of attempts. */
+    void send(RepairRule rule, RepairIntent intent, ObjIntConsumer<CommandOutcome> then) {
+        NodeDispatcher node = of(intent.node());
+        node.onSent(rule);
+        send(intent, outcome -> then.accept(outcome, node.onCompleted(rule, intent.node(), outcome.done())));
+    }
+
+    /** Sends a command now, with the deadline and the timeout of its repair. */
+    void send(RepairIntent intent, Consumer<CommandOutcome> then) {
+        context.send(
+                intent.node(),
+                intent.shard().id(),
+                context.state().nextElectionEpoch(intent.shard()),
+                intent.command(),
+                deadline(intent),
+                intent.repair().timeoutMillis(),
+                then);
+    }
+
+    private long deadline(RepairIntent intent) {
+        if (intent.command() instanceof Order.AllowSync) {
+            return context.deadlineToFeed(intent.node());
+        }
+        long millis = intent.decidesOwner()
+                ? OWNER_CHANGE_VALID_MILLIS
+                : intent.repair().validMillis();
+        return millis == Repair.NO_DEADLINE
+                ? Long.MAX_VALUE
+                : context.onAgentClock(intent.node(), context.now().nanosAfter(millis));
+    }
+}
