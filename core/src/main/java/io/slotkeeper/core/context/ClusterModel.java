@@ -39,8 +39,8 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final FailureDetector detector;
     private final AgentNews news;
     private final Patience patience;
-    private final ForgottenOwners forgottenOwners = new ForgottenOwners();
-    private final ConfigEpochs configEpochs = new ConfigEpochs(forgottenOwners);
+    private final ClaimTable claims = new ClaimTable(this);
+    private final ConfigEpochs configEpochs = new ConfigEpochs(claims);
     private final Bans bans = new Bans();
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
@@ -95,6 +95,13 @@ public abstract sealed class ClusterModel permits LoopContext {
         return news;
     }
 
+    public ClaimTable claims() {
+        return claims;
+    }
+
+    /** Whether writes of a shard are paused for a change of owner, or are about to be. */
+    public abstract boolean isHandingOver(String shard);
+
     public ConfigEpochs configEpochs() {
         return configEpochs;
     }
@@ -103,20 +110,14 @@ public abstract sealed class ClusterModel permits LoopContext {
         return bans;
     }
 
-    /** Looks anew at what the nodes of a shard claim, and whom they know. */
-    public void noteClaims(ShardView view) {
-        forgottenOwners.note(view, state.map().nodeCount(), now);
-        configEpochs.note(view, now);
-    }
-
-    /** Concludes from that which primaries the others have forgotten, see {@link ForgottenOwners}. */
+    /** Finds the primaries that the others have forgotten, see {@link ForgottenOwners}. */
     public void findForgottenOwners() {
-        forgottenOwners.find(this);
+        claims.findForgottenOwners();
     }
 
     /** Whether the other nodes keep forgetting it, see {@link Bans}. */
     public boolean isBanned(Node node) {
-        return bans.isBanned(node.id(), now) || forgottenOwners.contains(node.id());
+        return bans.isBanned(node.id(), now) || claims.isForgotten(node.id());
     }
 
     /** The replicated state that this coordinator last heard of. */
@@ -176,7 +177,6 @@ public abstract sealed class ClusterModel permits LoopContext {
         detector.waitLonger(agent -> patience.times(agent, next));
         state = next;
         moving = OpenSlots.underMigration(next);
-        configEpochs.note(next.operations());
         views.clear();
     }
 

@@ -71,7 +71,7 @@ public final class LoopContext extends ClusterModel {
         return new LoopContext(this, leads, newTerm);
     }
 
-    /** Whether writes of a shard wait, or soon will, because slots change their owner. */
+    @Override
     public boolean isHandingOver(String shard) {
         return moves.isPresent() && moves.get().isHandingOver(shard);
     }
@@ -280,10 +280,10 @@ public final class LoopContext extends ClusterModel {
 
     /** Until it has answered, the node may have a higher config epoch than it last said. */
     private Consumer<CommandOutcome> untilAnswered(Node node, Consumer<CommandOutcome> then) {
-        configEpochs().isOrdered(node.id());
+        configEpochs().onBumpSent(node.id());
         return outcome -> {
             if (outcome.kind() != CommandOutcome.Kind.UNKNOWN) {
-                configEpochs().isAnswered(node.id());
+                configEpochs().onBumpAnswered(node.id());
             }
             then.accept(outcome);
         };

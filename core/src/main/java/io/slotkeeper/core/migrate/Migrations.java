@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
@@ -26,6 +27,7 @@ import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +109,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public long configEpoch(Node node) {
-        return context.sight(node).view().map(NodeView::configEpoch).orElse(0L);
+        return ClaimTable.epochOf(context.sight(node));
     }
 
     @Override
@@ -138,7 +140,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public boolean isContested(Shard shard) {
-        return context.configEpochs().toPass(context.view(shard)).isPresent();
+        return context.claims().epochToPass(context.view(shard)).isPresent();
     }
 
     /** Of two claims with one epoch, one takes the next as soon as both are back; and one that runs may meet such a claim at any moment. */
@@ -150,7 +152,7 @@ public final class Migrations implements MigrationPort {
                 .filter(replica -> replica.report().isEmpty()
                         ? mayHaveFormer
                         : Evidence.claims(view, replica)
-                                || context.configEpochs().isShared(view, replica))
+                                || context.claims().sharesEpoch(view, replica))
                 .map(NodeSight::node)
                 .findFirst();
     }

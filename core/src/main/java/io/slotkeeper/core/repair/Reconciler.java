@@ -4,13 +4,11 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.Charge;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -61,7 +59,7 @@ public final class Reconciler {
             return;
         }
         ShardView view = context.view(shard);
-        context.noteClaims(view);
+        context.claims().update(view);
         boolean settling = nativeFailovers.isSettling(view, context.now());
         Predicate<RepairRule> withheld =
                 rule -> (adopting && rule != RepairRule.CONFIGURE) || (settling && rule != RepairRule.FENCE);
@@ -83,7 +81,7 @@ public final class Reconciler {
         Shard shard = intent.shard();
         dispatcher.send(rule, intent, (outcome, attempts) -> {
             if (intent.command() instanceof Order.BumpEpoch bump) {
-                noteEpoch(shard, node.sight(), bump, outcome.done());
+                context.configEpochs().onBumpCompleted(shard, node.sight(), bump.above(), outcome.done());
             }
             if (!node.isForming()) {
                 note(shard, node.sight(), rule, attempts, outcome);
@@ -105,19 +103,6 @@ public final class Reconciler {
     /** Once full syncs are allowed, a new leader can no longer tell that the primary has restarted. */
     private boolean isLossReported(ShardView view, RepairRule rule) {
         return rule != RepairRule.ALLOW_SYNC || restarted.report(view.shard(), view.primary());
-    }
-
-    private void noteEpoch(Shard shard, NodeSight sight, Order.BumpEpoch order, boolean taken) {
-        ConfigEpochs epochs = context.configEpochs();
-        if (!sight.node().equals(shard.primary())) {
-            if (taken) {
-                epochs.isOutranked(order.above());
-            } else {
-                epochs.isLevel(sight.id(), order.above());
-            }
-        } else if (!taken) {
-            epochs.isHighest(shard.id(), sight.view().map(NodeView::configEpoch).orElse(0L));
-        }
     }
 
     /** A node that was forgotten less than a minute ago is forgotten again after each introduction: that would fill the history. */

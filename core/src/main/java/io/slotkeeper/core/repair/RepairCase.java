@@ -2,6 +2,7 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.Latecomers;
@@ -11,7 +12,6 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.operation.MoveWindow;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.slot.SlotSet;
@@ -135,7 +135,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      */
     Stream<Node> nodesToMeet() {
         return company().flatMap(other -> other.nodes()
-                .filter(node -> !context.configEpochs().isDangerous(context.view(other), node.id())
+                .filter(node -> !context.claims().isDangerous(context.view(other), node.id())
                         && context.sight(node).isUp()
                         && (node.equals(other.primary()) || !claimsSlotsOfForgotten(node))));
     }
@@ -150,14 +150,14 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * The config epoch that this node is to go beyond, see {@link ConfigEpochs}: if it is such a primary itself; or for the sake
+     * The config epoch that this node is to go beyond, see {@link ClaimTable}: if it is such a primary itself; or for the sake
      * of one that has the highest it can have heard of, the epoch of that one.
      */
     OptionalLong epochToPass() {
-        if (isForming() || context.configEpochs().contested().isEmpty() || !mayRenewClaim()) {
+        if (isForming() || context.claims().contested().isEmpty() || !mayRenewClaim()) {
             return OptionalLong.empty();
         }
-        OptionalLong own = isPrimaryOfMap() ? context.configEpochs().toPass(shard) : OptionalLong.empty();
+        OptionalLong own = isPrimaryOfMap() ? context.claims().epochToPass(shard) : OptionalLong.empty();
         return own.isPresent() ? own : epochToPassForOthers();
     }
 
@@ -196,11 +196,11 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /** Whether this node claims slots, and another one, of whatever shard, does so with the same config epoch. */
     boolean sharesEpoch() {
-        return context.configEpochs().isShared(shard, sight);
+        return context.claims().sharesEpoch(shard, sight);
     }
 
     private OptionalLong epochToPassForOthers() {
-        return context.configEpochs().contested().stream()
+        return context.claims().contested().stream()
                 .flatMap(id -> context.state().map().shard(id).stream())
                 .filter(other -> canHelp(context.view(other)))
                 .mapToLong(other -> epochOf(other.primary()))
@@ -217,7 +217,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 && (isPrimaryOfMap() || (hasHeardPrimary() && !hasOtherPrimary(primary)))
                 && !sight.node().equals(primary)
                 && nodesOfMap()
-                        .filter(node -> !context.configEpochs().isDangerous(contested, node.id()))
+                        .filter(node -> !context.claims().isDangerous(contested, node.id()))
                         .filter(node -> context.sight(node).isUp())
                         .noneMatch(node -> epochOf(node) > epochOf(primary))
                 && context.configEpochs().takesTurn(sight.id(), context.now());
@@ -241,64 +241,24 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 && reported.configEpoch() >= epochOf(primary);
     }
 
-    /** With a newer claim it would win slots that are another shard's, whose primary would delete the keys. */
     private boolean mayRenewClaim() {
-        return !isGivingSlotsAway()
-                && !claimsGivenSlots()
-                && claimedAlsoBy(owner -> true).isEmpty();
+        return context.claims().mayRaiseEpoch(shard.shard(), reported.slots());
     }
 
     /** What it claims of primaries that it cannot hear: it would take writes beside them. Nobody has moved those slots by hand. */
     SlotSet slotsOfForgotten() {
-        return claimedAlsoBy(owner -> context.isBanned(owner.node()) && owner.isUpAs(NodeRole.PRIMARY))
+        Predicate<NodeSight> forgotten = owner -> context.isBanned(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
+        return context.claims()
+                .foreignSlots(shard.shard(), reported.slots(), forgotten)
                 .minus(context.movingSlots());
     }
 
-    /**
-     * Its slots that are another shard's by the map and by that one's primary. It has found keys of them in its dump, or got the claim from a former
-     * primary that has.
-     */
-    private SlotSet claimedAlsoBy(Predicate<NodeSight> owners) {
-        if (shard.shard().slots().containsAll(reported.slots())) {
-            return SlotSet.empty();
-        }
-        SlotSet claimed = SlotSet.empty();
-        for (Shard other : context.state().map().shards()) {
-            NodeSight owner = context.sight(other.primary());
-            if (owner.view().isPresent() && owners.test(owner)) {
-                claimed = claimed.union(owner.view().get().slots().intersect(other.slots()));
-            }
-        }
-        return claimed.intersect(reported.slots()).minus(shard.shard().slots());
-    }
-
-    /**
-     * The log has given slots to another shard, or may do so at any moment, and this primary still claims them: whatever it accepted
-     * for them would be lost.
-     */
     boolean isGivingSlotsAway() {
-        String id = shard.shard().id();
-        return context.state()
-                .operations()
-                .windows()
-                .filter(window -> window.move().from().equals(id))
-                .anyMatch(window -> window.state() == MoveWindow.State.SWITCHED
-                        ? reported.slots().intersects(window.move().slots())
-                        : context.isHandingOver(id));
-    }
-
-    /** The log has given slots to another shard, however their keys moved, and this primary has yet to hear of it. */
-    private boolean claimsGivenSlots() {
-        return context.state()
-                .operations()
-                .windows()
-                .filter(window -> !window.isOpen()
-                        && window.move().from().equals(shard.shard().id()))
-                .anyMatch(window -> reported.slots().intersects(window.move().slots()));
+        return context.claims().migrationState(shard.shard(), reported.slots()) == ClaimTable.MigrationState.SWITCHING;
     }
 
     private long epochOf(Node node) {
-        return context.sight(node).view().map(NodeView::configEpoch).orElse(0L);
+        return ClaimTable.epochOf(context.sight(node));
     }
 
     Stream<Node> nodesOfMap() {

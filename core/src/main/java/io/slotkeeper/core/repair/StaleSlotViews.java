@@ -1,6 +1,7 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -107,7 +108,7 @@ public final class StaleSlotViews {
     }
 
     private long epochOf(Shard shard) {
-        return context.sight(shard.primary()).view().map(NodeView::configEpoch).orElse(0L);
+        return ClaimTable.epochOf(context.sight(shard.primary()));
     }
 
     /** A new config epoch, and a handshake with everybody, which carries it. */

@@ -1,0 +1,50 @@
+package io.slotkeeper.core.context;
+
+import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import java.util.Optional;
+
+/**
+ * One row of the {@link ClaimTable}: a node claims slots of its shard. A silent node counts with its last heartbeat.
+ *
+ * @param canWin whether the claimant is a replica in the slot map whose config epoch is not below the primary's, so that gossip could demote the
+ *     primary. A promoted replica counts on from the epochs that it has received, and may have missed that of a short-lived primary
+ */
+public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolean canWin) {
+    /** How the claim relates to the slot map. */
+    public enum Status {
+        /** The claimant is the primary in the slot map, and is up. */
+        SERVING,
+        /** The claimant is the primary in the slot map, and is not up. */
+        UNAVAILABLE,
+        /** The claimant is a former primary that may be running, so its epoch can rise at any moment. */
+        STALE_RUNNING,
+        /** The claimant is a former primary whose process is gone. It claims the slots again when it restarts. */
+        STALE_STOPPED
+    }
+
+    /** Returns the claim of a node of the shard; empty if the node claims none of the shard's slots. */
+    public static Optional<SlotClaim> of(ShardView shard, NodeSight node) {
+        NodeView view = node.view().orElse(null);
+        if (view == null
+                || view.role() != NodeRole.PRIMARY
+                || !view.slots().intersects(shard.shard().slots())) {
+            return Optional.empty();
+        }
+        long epoch = view.configEpoch();
+        if (node.id().equals(shard.primary().id())) {
+            Status status = node.isUp() ? Status.SERVING : Status.UNAVAILABLE;
+            return Optional.of(new SlotClaim(node.id(), epoch, status, false));
+        }
+        Status status = node.isGone() ? Status.STALE_STOPPED : Status.STALE_RUNNING;
+        return Optional.of(new SlotClaim(node.id(), epoch, status, epoch >= ClaimTable.epochOf(shard.primary())));
+    }
+
+    /** Whether a node of the shard claimed its slots in its last heartbeat, and is not known to be gone. */
+    public static boolean mayBeLive(ShardView shard, NodeSight node) {
+        return !node.isGone() && of(shard, node).isPresent();
+    }
+}
