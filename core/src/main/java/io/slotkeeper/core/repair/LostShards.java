@@ -13,6 +13,7 @@ import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.record.ShardRecovered;
@@ -48,6 +49,7 @@ public final class LostShards {
     private static final long PROBE_MILLIS = 500;
 
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Leases leases;
     private final Map<String, Long> probedNanos = new HashMap<>();
     private final Map<String, Long> goneSince = new HashMap<>();
@@ -55,8 +57,13 @@ public final class LostShards {
     private final Set<String> purging = new HashSet<>();
 
     public LostShards(LoopContext context, Leases leases) {
+        this(context, leases, new RepairDispatcher(context));
+    }
+
+    public LostShards(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.leases = leases;
         this.context = context;
+        this.dispatcher = dispatcher;
     }
 
     public void attendTo(Shard shard) {
@@ -93,13 +100,9 @@ public final class LostShards {
     private void purge(ShardView view, OpenSlotGroup copies) {
         Shard shard = view.shard();
         if (purging.add(shard.id())) {
-            context.send(
-                    shard.primary(),
-                    shard.id(),
-                    context.state().nextElectionEpoch(shard),
-                    new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS),
-                    context.onAgentClock(shard.primary(), context.now().nanosAfter(2 * PURGE_MILLIS)),
-                    2 * PURGE_MILLIS,
+            Order purge = new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS);
+            dispatcher.send(
+                    RepairIntent.onPrimary(SlotRepair.PURGE_LOST_SHARD, shard, purge),
                     ended -> purging.remove(shard.id()));
         }
     }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * One after the other, the one that has been open for longest first.
  *
  * <pre>
- * 1 wait     until it has been open for {@link #PATIENCE_MILLIS} and its owner in the map owns it and is up
+ * 1 wait     until it has been open for the delay of {@link SlotRepair#CLOSE_ORPHAN} and its owner in the map owns it and is up
  * 2 count    its keys on every other primary that has it open, or that it was opened to. None that has just started from its disk is
  *            asked: a replica may have what it lacks. One that has lost its mark, and may hide the keys, gets the mark back first
  * 3 close    if there are none: on the owner, which then answers for all its keys, and after that on the others
@@ -47,12 +47,10 @@ import java.util.stream.Stream;
  * A slot of an open migration belongs to its operation and is left alone, as is one that is open on a shard in a maintenance pause.
  */
 public final class OrphanSlots {
-    static final long PATIENCE_MILLIS = 2000;
-
-    private static final long TIMEOUT_MILLIS = 5000;
     private static final long AGAIN_AFTER_MILLIS = 3000;
 
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Orphans orphans;
     private Optional<Work> work = Optional.empty();
 
@@ -73,7 +71,12 @@ public final class OrphanSlots {
     }
 
     public OrphanSlots(LoopContext context) {
+        this(context, new RepairDispatcher(context));
+    }
+
+    public OrphanSlots(LoopContext context, RepairDispatcher dispatcher) {
         this.context = context;
+        this.dispatcher = dispatcher;
         this.orphans = new Orphans(context);
     }
 
@@ -109,7 +112,7 @@ public final class OrphanSlots {
         others.remove(owner.get().primary());
         boolean paused = Stream.concat(Stream.of(owner.get().primary()), others.stream())
                 .flatMap(node -> map.shardOf(node.id()).stream())
-                .anyMatch(shard -> context.state().maintenance().isPaused(shard.id()));
+                .anyMatch(shard -> dispatcher.isPaused(SlotRepair.CLOSE_ORPHAN, shard.id()));
         List<Node> inOrder =
                 others.stream().sorted(Comparator.comparing(Node::id)).toList();
         return !paused && others.stream().allMatch(other -> mayBeAsked(other, orphan, owner.get()))
@@ -299,11 +302,8 @@ public final class OrphanSlots {
 
     private void send(Work forWork, Node node, Order order, Consumer<CommandOutcome> then) {
         Shard shard = context.state().map().shardOf(node.id()).orElse(forWork.owner);
-        long epoch = context.state().nextElectionEpoch(shard);
-        long notAfter = order instanceof SlotOrder.SetSlots
-                ? context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS))
-                : Long.MAX_VALUE;
-        context.send(node, shard.id(), epoch, order, notAfter, TIMEOUT_MILLIS, outcome -> {
+        Repair repair = order instanceof SlotOrder.SetSlots ? SlotRepair.REOPEN_ORPHAN : SlotRepair.CLOSE_ORPHAN;
+        dispatcher.send(new RepairIntent(repair, shard, node, order), outcome -> {
             if (work.filter(w -> w == forWork).isPresent()) {
                 then.accept(outcome);
             }

@@ -123,8 +123,8 @@ final class Orphans {
     }
 
     private void note(int slot, Optional<String> target) {
-        Orphan orphan = bySlot.computeIfAbsent(
-                slot, first -> new Orphan(slot, ownerOf(slot), context.now().nanosAfter(OrphanSlots.PATIENCE_MILLIS)));
+        long due = context.now().nanosAfter(SlotRepair.CLOSE_ORPHAN.delayMillis());
+        Orphan orphan = bySlot.computeIfAbsent(slot, first -> new Orphan(slot, ownerOf(slot), due));
         if (!target.equals(orphan.owner)) {
             target.ifPresent(orphan.targets::add);
         }

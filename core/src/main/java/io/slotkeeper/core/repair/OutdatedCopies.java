@@ -36,9 +36,10 @@ import java.util.function.Function;
 public final class OutdatedCopies {
     private static final int SLOTS_AT_ONCE = 512;
     private static final long SLICE_MILLIS = 250;
-    private static final long ORDER_MILLIS = 3000;
+    private static final SlotRepair REPAIR = SlotRepair.PURGE_LEFTOVER_KEYS;
 
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Leases leases;
     /** By shard. */
     private final Map<String, Primary> primaries = new HashMap<>();
@@ -56,7 +57,12 @@ public final class OutdatedCopies {
     private record Primary(NodeView view, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
 
     public OutdatedCopies(LoopContext context, Leases leases) {
+        this(context, leases, new RepairDispatcher(context));
+    }
+
+    public OutdatedCopies(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
+        this.dispatcher = dispatcher;
         this.leases = leases;
     }
 
@@ -114,8 +120,7 @@ public final class OutdatedCopies {
                 }
             }
         }
-        // An owner that has ended in the same moment is missed by then.
-        dueNanos = context.now().nanosAfter(OrphanSlots.PATIENCE_MILLIS);
+        dueNanos = context.now().nanosAfter(REPAIR.delayMillis());
         context.outdatedCopies(outdated);
     }
 
@@ -164,7 +169,7 @@ public final class OutdatedCopies {
                 && primary.isUpAs(NodeRole.PRIMARY)
                 && !primary.view().orElseThrow().isUnproven()
                 && leases.mayOrder(shard.primary())
-                && !context.state().maintenance().isPaused(id);
+                && !dispatcher.isPaused(REPAIR, id);
     }
 
     private void purge(SlotMove move) {
@@ -172,23 +177,15 @@ public final class OutdatedCopies {
         SlotSet some = SlotSet.ofSlots(move.slots().stream().limit(SLOTS_AT_ONCE));
         Order order = new SlotOrder.PurgeSlots(
                 some, shard(move.to()).orElseThrow().primary().id(), SLICE_MILLIS);
-        long notAfter = context.onAgentClock(holder.primary(), context.now().nanosAfter(ORDER_MILLIS));
         ordering = true;
-        context.send(
-                holder.primary(),
-                holder.id(),
-                context.state().nextElectionEpoch(holder),
-                order,
-                notAfter,
-                ORDER_MILLIS,
-                outcome -> {
-                    ordering = false;
-                    if (!outcome.done()) {
-                        dueNanos = context.now().nanosAfter(ORDER_MILLIS);
-                    } else if (MoveFigures.of(outcome.figures()).left() == 0) {
-                        purged(holder, new SlotMove(some, move.from(), move.to()));
-                    }
-                });
+        dispatcher.send(RepairIntent.onPrimary(REPAIR, holder, order), outcome -> {
+            ordering = false;
+            if (!outcome.done()) {
+                dueNanos = context.now().nanosAfter(REPAIR.timeoutMillis());
+            } else if (MoveFigures.of(outcome.figures()).left() == 0) {
+                purged(holder, new SlotMove(some, move.from(), move.to()));
+            }
+        });
     }
 
     private void purged(Shard holder, SlotMove done) {

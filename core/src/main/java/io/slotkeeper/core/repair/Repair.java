@@ -1,7 +1,7 @@
 package io.slotkeeper.core.repair;
 
 /** A kind of repair, with the policy that the {@link RepairDispatcher} applies to its commands. */
-sealed interface Repair permits RepairRule {
+sealed interface Repair permits RepairRule, SlotRepair {
     long NO_DEADLINE = Long.MAX_VALUE;
 
     /** Whether the repair continues during a maintenance pause. */

@@ -8,6 +8,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.Charge;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,6 +36,11 @@ public final class RepairDispatcher {
 
     /** Includes every node that waits for a repair or runs one, so that the queue does not scan healthy nodes. */
     private final Set<NodeDispatcher> active = new HashSet<>();
+
+    /** By repair and shard, the offered commands. They outlive a change of the shard's primary. */
+    private final Map<SlotRepair, Map<String, Offer>> offers = new EnumMap<>(SlotRepair.class);
+
+    private record Offer(Order command, long dueNanos) {}
 
     public RepairDispatcher(LoopContext context) {
         this.context = context;
@@ -100,6 +106,26 @@ public final class RepairDispatcher {
         NodeDispatcher node = of(intent.node());
         node.onSent(rule);
         send(intent, outcome -> then.accept(outcome, node.onCompleted(rule, intent.node(), outcome.done())));
+    }
+
+    /**
+     * Sends a command to the shard's primary once it has been offered for the repair's delay, and repeats it after each timeout. An empty offer
+     * withdraws it.
+     */
+    void offer(SlotRepair repair, Shard shard, Optional<Order> command) {
+        Map<String, Offer> byShard = offers.computeIfAbsent(repair, first -> new HashMap<>());
+        if (command.isEmpty() || isPaused(repair, shard.id())) {
+            byShard.remove(shard.id());
+            return;
+        }
+        Offer known = byShard.get(shard.id());
+        if (known == null || (repair.awaitsStableSlots() && !known.command.equals(command.get()))) {
+            byShard.put(shard.id(), new Offer(command.get(), context.now().nanosAfter(repair.delayMillis())));
+        } else if (context.now().nanos() - known.dueNanos >= 0) {
+            byShard.put(shard.id(), new Offer(command.get(), context.now().nanosAfter(repair.timeoutMillis())));
+            // The next heartbeats show the result.
+            send(RepairIntent.onPrimary(repair, shard, command.get()), outcome -> {});
+        }
     }
 
     /** Sends a command now, with the deadline and the timeout of its repair. */

@@ -44,7 +44,7 @@ public final class ReplicaMarks {
             stale.remove(shard.id());
         } else if (known == null || !known.slots.equals(slots)) {
             stale.put(shard.id(), new Stale(slots, context.now().nanos()));
-        } else if (context.now().millisSince(known.sinceNanos) >= OrphanSlots.PATIENCE_MILLIS) {
+        } else if (context.now().millisSince(known.sinceNanos) >= SlotRepair.CLOSE_ON_REPLICAS.delayMillis()) {
             stale.remove(shard.id());
             close(shard, SlotSet.ofSlots(slots.stream().limit(MOST_AT_ONCE)));
         }

@@ -37,16 +37,12 @@ import java.util.stream.Stream;
  * another one's slots has a higher epoch than that one, and must not raise it before.
  */
 public final class StaleSlotViews {
-    /** Gossip needs a while after every change. */
-    private static final long PATIENCE_MILLIS = 5000;
-
     private static final long TURN_MILLIS = 1000;
     /** It did not help: somebody else has to look. */
     private static final long REST_MILLIS = 600_000;
 
-    private static final long ORDER_MILLIS = 1000;
-
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Leases leases;
     private Optional<Long> sinceNanos = Optional.empty();
     private Optional<Long> turnNanos = Optional.empty();
@@ -57,7 +53,12 @@ public final class StaleSlotViews {
     private int rounds;
 
     public StaleSlotViews(LoopContext context, Leases leases) {
+        this(context, leases, new RepairDispatcher(context));
+    }
+
+    public StaleSlotViews(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
+        this.dispatcher = dispatcher;
         this.leases = leases;
     }
 
@@ -72,7 +73,7 @@ public final class StaleSlotViews {
         boolean rests = turnNanos
                 .filter(last -> context.now().millisSince(last) < (isOver() ? REST_MILLIS : TURN_MILLIS))
                 .isPresent();
-        if (ordering || rests || context.now().millisSince(since) < PATIENCE_MILLIS) {
+        if (ordering || rests || context.now().millisSince(since) < SlotRepair.RENEW_CLAIM.delayMillis()) {
             return;
         }
         if (isOver()) {
@@ -149,14 +150,7 @@ public final class StaleSlotViews {
     }
 
     private void order(Shard shard, Order order, Consumer<CommandOutcome> then) {
-        context.send(
-                shard.primary(),
-                shard.id(),
-                context.state().nextElectionEpoch(shard),
-                order,
-                context.onAgentClock(shard.primary(), context.now().nanosAfter(ORDER_MILLIS)),
-                2 * ORDER_MILLIS,
-                then);
+        dispatcher.send(RepairIntent.onPrimary(SlotRepair.RENEW_CLAIM, shard, order), then);
     }
 
     /** A node that believes something else than all primaries say of themselves; none unless those agree with the map, and nothing moves. */

@@ -1,0 +1,58 @@
+package io.slotkeeper.core.repair;
+
+/**
+ * The repairs of slot states and leftover keys, with their policies. They are sent to a shard's primary, and do not queue behind the
+ * {@link RepairRule}s of that node.
+ */
+enum SlotRepair implements Repair {
+    // runs in a pause, delay, timeout, validity; times in milliseconds
+
+    /** Valkey redirects an import to the source's successor at once, unless it has forgotten that node. The delay covers two heartbeats. */
+    END_STALE_IMPORT(true, 300, 2000, 2000),
+    CLOSE_ON_REPLICAS(false, 2000, 2000, 2000),
+    /** The commands that count the keys of an orphan slot and close it. */
+    CLOSE_ORPHAN(false, 2000, 5000, NO_DEADLINE),
+    REOPEN_ORPHAN(false, 0, 5000, 5000),
+    /** The delay lets the leader detect an owner that has failed together with the node that holds the keys. */
+    PURGE_LEFTOVER_KEYS(false, 2000, 3000, 3000),
+    PURGE_LOST_SHARD(true, 0, 2000, 2000),
+    /** The delay lets gossip settle after a change. */
+    RENEW_CLAIM(false, 5000, 2000, 1000);
+
+    private final boolean runsInPause;
+    private final long delayMillis;
+    private final long timeoutMillis;
+    private final long validMillis;
+
+    SlotRepair(boolean runsInPause, long delayMillis, long timeoutMillis, long validMillis) {
+        this.runsInPause = runsInPause;
+        this.delayMillis = delayMillis;
+        this.timeoutMillis = timeoutMillis;
+        this.validMillis = validMillis;
+    }
+
+    /** How long the problem has to last before it is repaired. */
+    long delayMillis() {
+        return delayMillis;
+    }
+
+    /** Whether the delay starts again when the affected slots change: the operator may be opening them. */
+    boolean awaitsStableSlots() {
+        return this == CLOSE_ON_REPLICAS;
+    }
+
+    @Override
+    public boolean runsInPause() {
+        return runsInPause;
+    }
+
+    @Override
+    public long timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    @Override
+    public long validMillis() {
+        return validMillis;
+    }
+}
