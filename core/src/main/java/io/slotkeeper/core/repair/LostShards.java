@@ -102,7 +102,7 @@ public final class LostShards {
         if (purging.add(shard.id())) {
             Order purge = new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS);
             dispatcher.send(
-                    RepairIntent.onPrimary(SlotRepair.PURGE_LOST_SHARD, shard, purge),
+                    SlotRepair.PURGE_LOST_SHARD, RepairIntent.onPrimary(shard, purge),
                     ended -> purging.remove(shard.id()));
         }
     }

@@ -302,8 +302,8 @@ public final class OrphanSlots {
 
     private void send(Work forWork, Node node, Order order, Consumer<CommandOutcome> then) {
         Shard shard = context.state().map().shardOf(node.id()).orElse(forWork.owner);
-        Repair repair = order instanceof SlotOrder.SetSlots ? SlotRepair.REOPEN_ORPHAN : SlotRepair.CLOSE_ORPHAN;
-        dispatcher.send(new RepairIntent(repair, shard, node, order), outcome -> {
+        SlotRepair repair = order instanceof SlotOrder.SetSlots ? SlotRepair.REOPEN_ORPHAN : SlotRepair.CLOSE_ORPHAN;
+        dispatcher.send(repair, new RepairIntent(shard, node, order), outcome -> {
             if (work.filter(w -> w == forWork).isPresent()) {
                 then.accept(outcome);
             }

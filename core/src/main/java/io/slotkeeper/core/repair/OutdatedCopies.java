@@ -178,7 +178,7 @@ public final class OutdatedCopies {
         Order order = new SlotOrder.PurgeSlots(
                 some, shard(move.to()).orElseThrow().primary().id(), SLICE_MILLIS);
         ordering = true;
-        dispatcher.send(RepairIntent.onPrimary(REPAIR, holder, order), outcome -> {
+        dispatcher.send(REPAIR, RepairIntent.onPrimary(holder, order), outcome -> {
             ordering = false;
             if (!outcome.done()) {
                 dueNanos = context.now().nanosAfter(REPAIR.timeoutMillis());

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  * <p>Not thread-safe: belongs to one leadership.
  */
 public final class RepairDispatcher {
+    static final long NO_DEADLINE = Long.MAX_VALUE;
+
     private static final int MAX_BUSY_NODES = 16;
+    private static final long RULE_TIMEOUT_MILLIS = 5000;
 
     /** A command that decides who owns slots expires quickly, because another node may have been promoted since. */
     private static final long OWNER_CHANGE_VALID_MILLIS = 1000;
@@ -72,12 +75,13 @@ public final class RepairDispatcher {
         of(node).onNodeDown();
     }
 
-    boolean isPaused(Repair repair, String shard) {
+    boolean isPaused(SlotRepair repair, String shard) {
         return !repair.runsInPause() && context.state().maintenance().isPaused(shard);
     }
 
     private boolean isPaused(RepairRule rule, RepairCase node) {
-        return isPaused(rule, node.shard().shard().id())
+        return !rule.runsInPause()
+                && context.state().maintenance().isPaused(node.shard().shard().id())
                 && !node.isForming()
                 && context.custody().charge() != Charge.TAKING_OVER
                 && !isNeededByOperation(rule, node.sight().node());
@@ -105,7 +109,11 @@ public final class RepairDispatcher {
     void send(RepairRule rule, RepairIntent intent, ObjIntConsumer<CommandOutcome> then) {
         NodeDispatcher node = of(intent.node());
         node.onSent(rule);
-        send(intent, outcome -> then.accept(outcome, node.onCompleted(rule, intent.node(), outcome.done())));
+        transmit(
+                intent,
+                NO_DEADLINE,
+                RULE_TIMEOUT_MILLIS,
+                outcome -> then.accept(outcome, node.onCompleted(rule, intent.node(), outcome.done())));
     }
 
     /**
@@ -124,30 +132,32 @@ public final class RepairDispatcher {
         } else if (context.now().nanos() - known.dueNanos >= 0) {
             byShard.put(shard.id(), new Offer(command.get(), context.now().nanosAfter(repair.timeoutMillis())));
             // The next heartbeats show the result.
-            send(RepairIntent.onPrimary(repair, shard, command.get()), outcome -> {});
+            send(repair, RepairIntent.onPrimary(shard, command.get()), outcome -> {});
         }
     }
 
-    /** Sends a command now, with the deadline and the timeout of its repair. */
-    void send(RepairIntent intent, Consumer<CommandOutcome> then) {
+    /** Sends the command of a slot repair now. */
+    void send(SlotRepair repair, RepairIntent intent, Consumer<CommandOutcome> then) {
+        transmit(intent, repair.validMillis(), repair.timeoutMillis(), then);
+    }
+
+    private void transmit(RepairIntent intent, long validMillis, long timeoutMillis, Consumer<CommandOutcome> then) {
         context.send(
                 intent.node(),
                 intent.shard().id(),
                 context.state().nextElectionEpoch(intent.shard()),
                 intent.command(),
-                deadline(intent),
-                intent.repair().timeoutMillis(),
+                deadline(intent, validMillis),
+                timeoutMillis,
                 then);
     }
 
-    private long deadline(RepairIntent intent) {
+    private long deadline(RepairIntent intent, long validMillis) {
         if (intent.command() instanceof Order.AllowSync) {
             return context.deadlineToFeed(intent.node());
         }
-        long millis = intent.decidesOwner()
-                ? OWNER_CHANGE_VALID_MILLIS
-                : intent.repair().validMillis();
-        return millis == Repair.NO_DEADLINE
+        long millis = intent.decidesOwner() ? OWNER_CHANGE_VALID_MILLIS : validMillis;
+        return millis == NO_DEADLINE
                 ? Long.MAX_VALUE
                 : context.onAgentClock(intent.node(), context.now().nanosAfter(millis));
     }

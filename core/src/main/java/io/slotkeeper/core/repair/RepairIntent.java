@@ -6,9 +6,9 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 
 /** A command that a repair wants a node of a shard to run. */
-record RepairIntent(Repair repair, Shard shard, Node node, Order command) {
-    static RepairIntent onPrimary(Repair repair, Shard shard, Order command) {
-        return new RepairIntent(repair, shard, shard.primary(), command);
+record RepairIntent(Shard shard, Node node, Order command) {
+    static RepairIntent onPrimary(Shard shard, Order command) {
+        return new RepairIntent(shard, shard.primary(), command);
     }
 
     /** Whether the command changes who owns slots. Sent by a deposed leader, it could make a former primary win. */

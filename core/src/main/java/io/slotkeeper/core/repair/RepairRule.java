@@ -52,7 +52,7 @@ import java.util.function.Predicate;
  *               slots: a replica, or another primary if none can
  * </pre>
  */
-enum RepairRule implements Repair {
+enum RepairRule {
     FENCE(
             "SPLIT_CLAIM",
             "claims slots of another node",
@@ -182,7 +182,6 @@ enum RepairRule implements Repair {
 
     private static final RepairRule[] TABLE = values();
     private static final long DELAY_MILLIS = 2000;
-    private static final long TIMEOUT_MILLIS = 5000;
     /** For a primary that cannot take a higher epoch: no message with the claim is on its way for so long. */
     private static final long CLAIM_LINGERS_MILLIS = 5000;
 
@@ -245,26 +244,15 @@ enum RepairRule implements Repair {
     }
 
     RepairIntent intent(RepairCase node) {
-        return new RepairIntent(this, node.shard().shard(), node.sight().node(), order.apply(node));
+        return new RepairIntent(node.shard().shard(), node.sight().node(), order.apply(node));
     }
 
-    /** The repairs that keep writes safe or possible continue. */
-    @Override
-    public boolean runsInPause() {
+    /** Whether it continues during a maintenance pause, because it keeps writes safe or possible. */
+    boolean runsInPause() {
         return switch (this) {
             case REQUIRE_REPLICAS, BUMP_EPOCH, OUTRANK, FENCE, ALLOW_SYNC, UNFENCE -> true;
             default -> false;
         };
-    }
-
-    @Override
-    public long timeoutMillis() {
-        return TIMEOUT_MILLIS;
-    }
-
-    @Override
-    public long validMillis() {
-        return NO_DEADLINE;
     }
 
     /** The stable code that stands in the history. */

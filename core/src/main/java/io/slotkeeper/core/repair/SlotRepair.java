@@ -4,14 +4,14 @@ package io.slotkeeper.core.repair;
  * The repairs of slot states and leftover keys, with their policies. They are sent to a shard's primary, and do not queue behind the
  * {@link RepairRule}s of that node.
  */
-enum SlotRepair implements Repair {
+enum SlotRepair {
     // runs in a pause, delay, timeout, validity; times in milliseconds
 
     /** Valkey redirects an import to the source's successor at once, unless it has forgotten that node. The delay covers two heartbeats. */
     END_STALE_IMPORT(true, 300, 2000, 2000),
     CLOSE_ON_REPLICAS(false, 2000, 2000, 2000),
     /** The commands that count the keys of an orphan slot and close it. */
-    CLOSE_ORPHAN(false, 2000, 5000, NO_DEADLINE),
+    CLOSE_ORPHAN(false, 2000, 5000, RepairDispatcher.NO_DEADLINE),
     REOPEN_ORPHAN(false, 0, 5000, 5000),
     /** The delay lets the leader detect an owner that has failed together with the node that holds the keys. */
     PURGE_LEFTOVER_KEYS(false, 2000, 3000, 3000),
@@ -41,18 +41,17 @@ enum SlotRepair implements Repair {
         return this == CLOSE_ON_REPLICAS;
     }
 
-    @Override
-    public boolean runsInPause() {
+    boolean runsInPause() {
         return runsInPause;
     }
 
-    @Override
-    public long timeoutMillis() {
+    /** How long the leader waits for the agent's reply. */
+    long timeoutMillis() {
         return timeoutMillis;
     }
 
-    @Override
-    public long validMillis() {
+    /** How long after sending the agent may still run the command. */
+    long validMillis() {
         return validMillis;
     }
 }

@@ -150,7 +150,7 @@ public final class StaleSlotViews {
     }
 
     private void order(Shard shard, Order order, Consumer<CommandOutcome> then) {
-        dispatcher.send(RepairIntent.onPrimary(SlotRepair.RENEW_CLAIM, shard, order), then);
+        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, order), then);
     }
 
     /** A node that believes something else than all primaries say of themselves; none unless those agree with the map, and nothing moves. */
