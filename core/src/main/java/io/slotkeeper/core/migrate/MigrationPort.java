@@ -29,26 +29,11 @@ public interface MigrationPort {
     /** A node answers its agent, and is a primary. */
     boolean servesAsPrimary(Node node);
 
-    /**
-     * Whether a node that does not serve claims slots with a config epoch that the shard's primary has yet to pass: if it came back
-     * it would win them, those too that have just come.
-     */
-    boolean isContested(Shard shard);
-
-    /** A replica of the map that may come back as a primary with a config epoch above any that is known; empty when there is none. */
-    Optional<Node> unboundedClaimant(Shard shard);
-
-    /** A former primary that could take slots by itself if these moved, see {@link FormerImporters}; empty when there is none. */
-    Optional<Node> formerImporter(SlotMove move);
-
-    /** The other nodes keep forgetting it, and the marks that name it, for up to a minute. */
-    boolean isBanned(Node node);
+    /** Why the slots must not change their owner yet, as one clause; empty if they may. */
+    Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to);
 
     /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
     boolean isUnproven(Shard shard);
-
-    /** Whether the target of a move holds keys of its slots from an earlier time, which are being deleted. */
-    boolean holdsOutdatedCopies(SlotMove move);
 
     /** Whether somebody has begun to move any of its slots by hand, also if the nodes have lost their marks since. */
     boolean wasBegunByHand(SlotMove move);

@@ -1,8 +1,6 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
-import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -36,9 +34,6 @@ import java.util.function.Consumer;
 
 /** The migrator's place in the control loop. */
 public final class Migrations implements MigrationPort {
-    /** So long a new leader waits to hear what a silent node claims: the one before may have had no time to pass that. */
-    private static final long UNHEARD_COUNTS_MILLIS = 60_000;
-
     private final LoopContext context;
     private final Leases leases;
     private final MembershipOutcome membership;
@@ -139,37 +134,8 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
-    public boolean isContested(Shard shard) {
-        return context.claims().epochToPass(context.view(shard)).isPresent();
-    }
-
-    /** Of two claims with one epoch, one takes the next as soon as both are back; and one that runs may meet such a claim at any moment. */
-    @Override
-    public Optional<Node> unboundedClaimant(Shard shard) {
-        ShardView view = context.view(shard);
-        boolean mayHaveFormer = shard.epoch() > 1 && context.ledMillis() < UNHEARD_COUNTS_MILLIS;
-        return view.replicas().stream()
-                .filter(replica -> replica.report().isEmpty()
-                        ? mayHaveFormer
-                        : Evidence.claims(view, replica)
-                                || context.claims().sharesEpoch(view, replica))
-                .map(NodeSight::node)
-                .findFirst();
-    }
-
-    @Override
-    public Optional<Node> formerImporter(SlotMove move) {
-        return FormerImporters.of(context, move);
-    }
-
-    @Override
-    public boolean isBanned(Node node) {
-        return context.isBanned(node);
-    }
-
-    @Override
-    public boolean holdsOutdatedCopies(SlotMove move) {
-        return context.outdatedCopiesAt(move.to()).intersects(move.slots());
+    public Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to) {
+        return new OwnerChange(context).obstacle(move, from, to);
     }
 
     @Override

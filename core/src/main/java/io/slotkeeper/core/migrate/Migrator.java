@@ -41,7 +41,7 @@ public final class Migrator implements MovesUnderWay {
     private final List<MigrationEngine> ending = new ArrayList<>();
 
     private Budget budget;
-    private Pace pace = new Pace();
+    private Pace pace;
     private Scout scout;
     private WindowOpener opener;
     private AtomicTrials trials;
@@ -53,10 +53,7 @@ public final class Migrator implements MovesUnderWay {
         this.port = port;
         this.options = options;
         this.lifecycle = new Lifecycle(port);
-        this.budget = new Budget(port, options);
-        this.scout = new Scout(port, options, pace);
-        this.opener = new WindowOpener(port, options, scout, lifecycle);
-        this.trials = new AtomicTrials(port, options);
+        forget();
     }
 
     /** Of an operation that another one went on with only the journal counts. */

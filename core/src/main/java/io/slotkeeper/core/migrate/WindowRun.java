@@ -86,7 +86,7 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         if (isUnproven(from) || isUnproven(to)) {
             return true;
         }
-        Optional<String> obstacle = OwnerChange.obstacle(port, window.move(), from, to);
+        Optional<String> obstacle = port.ownerChangeObstacle(window.move(), from, to);
         obstacle.ifPresent(this::retrySoon);
         return obstacle.isPresent();
     }

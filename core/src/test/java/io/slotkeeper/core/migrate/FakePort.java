@@ -162,33 +162,13 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public boolean holdsOutdatedCopies(SlotMove move) {
-        return false;
-    }
-
-    @Override
     public boolean isUnproven(Shard shard) {
         return unproven.contains(shard.id());
     }
 
     @Override
-    public Optional<Node> formerImporter(SlotMove move) {
+    public Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to) {
         return Optional.empty();
-    }
-
-    @Override
-    public boolean isBanned(Node node) {
-        return false;
-    }
-
-    @Override
-    public Optional<Node> unboundedClaimant(Shard shard) {
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean isContested(Shard shard) {
-        return false;
     }
 
     @Override
