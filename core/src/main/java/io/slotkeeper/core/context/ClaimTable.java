@@ -237,7 +237,8 @@ public final class ClaimTable {
         MigrationState state = MigrationState.NONE;
         for (MoveWindow batch : migrations().toList()) {
             if (batch.move().from().equals(shard.id())) {
-                boolean given = !batch.isOpen() && claimed.intersects(batch.move().slots());
+                boolean given =
+                        !batch.isOpen() && claimed.intersects(batch.move().slots());
                 if (batch.state() == MoveWindow.State.SWITCHED ? given : model.isHandingOver(shard.id())) {
                     return MigrationState.SWITCHING;
                 }

@@ -151,7 +151,8 @@ public final class Migrator implements MovesUnderWay {
         for (MoveWindow window : operation.journal().windows()) {
             if (runs.containsKey(window.number())
                     || !isStillOrdered(window.move().slots())) {
-                MigrationEngine run = runs.computeIfAbsent(window.number(), n -> newEngine(operation, window, inherited));
+                MigrationEngine run =
+                        runs.computeIfAbsent(window.number(), n -> newEngine(operation, window, inherited));
                 runs.put(window.number(), run.follow(window));
             }
         }
@@ -285,7 +286,8 @@ public final class Migrator implements MovesUnderWay {
     /** What keeps the current operation from going on, one clause; empty when nothing does. */
     public Optional<String> trouble() {
         return Stream.concat(
-                        runs.values().stream().map(MigrationEngine::trouble), Stream.of(scout.trouble(), opener.trouble()))
+                        runs.values().stream().map(MigrationEngine::trouble),
+                        Stream.of(scout.trouble(), opener.trouble()))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .or(() -> port.state().operations().current().flatMap(this::movedByOthers));

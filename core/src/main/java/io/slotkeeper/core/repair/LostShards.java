@@ -102,7 +102,8 @@ public final class LostShards {
         if (purging.add(shard.id())) {
             Order purge = new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS);
             dispatcher.send(
-                    SlotRepair.PURGE_LOST_SHARD, RepairIntent.onPrimary(shard, purge),
+                    SlotRepair.PURGE_LOST_SHARD,
+                    RepairIntent.onPrimary(shard, purge),
                     ended -> purging.remove(shard.id()));
         }
     }

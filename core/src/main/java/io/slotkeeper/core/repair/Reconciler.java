@@ -67,7 +67,8 @@ public final class Reconciler {
             if (!node.isUp()) {
                 dispatcher.onNodeDown(node.node());
             } else if (node.view().isPresent()) {
-                RepairCase repairCase = new RepairCase(context, view, node, node.view().orElseThrow());
+                RepairCase repairCase =
+                        new RepairCase(context, view, node, node.view().orElseThrow());
                 dispatcher.next(repairCase, withheld).ifPresent(rule -> repair(repairCase, rule));
             }
         });
@@ -125,8 +126,8 @@ public final class Reconciler {
                     Effect.Note.Level.WARNING,
                     shard.id(),
                     "REPAIR_REPEATED",
-                    attempts + " times in a row " + rule + " was ordered for " + sight.name()
-                            + " and did not help" + (outcome.text().isEmpty() ? "" : ": " + outcome.text()) + ".");
+                    attempts + " times in a row " + rule + " was ordered for " + sight.name() + " and did not help"
+                            + (outcome.text().isEmpty() ? "" : ": " + outcome.text()) + ".");
         }
     }
 }

@@ -39,7 +39,8 @@ final class StaleSlotStates {
         SlotSet stale = model.state()
                 .operations()
                 .windows()
-                .filter(batch -> batch.state() != MoveWindow.State.OPEN && batch.state() != MoveWindow.State.TAKING_BACK)
+                .filter(batch ->
+                        batch.state() != MoveWindow.State.OPEN && batch.state() != MoveWindow.State.TAKING_BACK)
                 .map(batch -> batch.move().slots())
                 .reduce(imported, SlotSet::minus);
         // A command that names the target itself clears the state even if the slots hold keys.
@@ -78,7 +79,8 @@ final class StaleSlotStates {
                 .minus(view.moving());
         return stale.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SlotOrder.CloseSlots(SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
+                : Optional.of(
+                        new SlotOrder.CloseSlots(SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
     }
 
     private static SlotSet open(NodeSight node) {

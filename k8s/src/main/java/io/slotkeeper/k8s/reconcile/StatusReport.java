@@ -157,7 +157,8 @@ final class StatusReport {
     private static Optional<String> firstFinding(CoordinatorsView known) {
         return known.shards().stream()
                 .filter(shard -> !shard.findings().isEmpty())
-                .map(shard -> "shard " + shard.id() + ": " + shard.findings().get(0).message())
+                .map(shard ->
+                        "shard " + shard.id() + ": " + shard.findings().get(0).message())
                 .findFirst();
     }
 
