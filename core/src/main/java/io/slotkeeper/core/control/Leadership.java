@@ -41,14 +41,10 @@ import io.slotkeeper.core.record.LeaderPresent;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
-import io.slotkeeper.core.repair.ForeignChanges;
 import io.slotkeeper.core.repair.LostShards;
-import io.slotkeeper.core.repair.OrphanSlots;
-import io.slotkeeper.core.repair.OutdatedCopies;
 import io.slotkeeper.core.repair.Reconciler;
-import io.slotkeeper.core.repair.ReplicaMarks;
-import io.slotkeeper.core.repair.StaleImports;
-import io.slotkeeper.core.repair.StaleSlotViews;
+import io.slotkeeper.core.repair.RepairDispatcher;
+import io.slotkeeper.core.repair.SlotRepairs;
 import io.slotkeeper.core.repair.WatchedRepairs;
 import io.slotkeeper.core.request.CustodyRequest;
 import io.slotkeeper.core.request.DrillRequest;
@@ -80,12 +76,7 @@ final class Leadership {
     private final Reconciler reconciler;
     private final WatchedRepairs watchedRepairs;
     private final LostShards lostShards;
-    private final OutdatedCopies outdatedCopies;
-    private final OrphanSlots orphanSlots;
-    private final ReplicaMarks replicaMarks;
-    private final StaleImports staleImports;
-    private final ForeignChanges foreignChanges;
-    private final StaleSlotViews staleSlotViews;
+    private final SlotRepairs slotRepairs;
     private final Migrations migrations;
     private final OperationRequests operations;
     private final Spares spares;
@@ -114,15 +105,11 @@ final class Leadership {
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
         writeRelief = new WriteRelief(context, promotions);
-        reconciler = new Reconciler(context, leases);
+        RepairDispatcher dispatcher = new RepairDispatcher(context);
+        reconciler = new Reconciler(context, leases, dispatcher);
         watchedRepairs = new WatchedRepairs(context);
-        lostShards = new LostShards(context, leases);
-        outdatedCopies = new OutdatedCopies(context, leases);
-        orphanSlots = new OrphanSlots(context);
-        replicaMarks = new ReplicaMarks(context);
-        staleImports = new StaleImports(context);
-        foreignChanges = new ForeignChanges(context);
-        staleSlotViews = new StaleSlotViews(context, leases);
+        lostShards = new LostShards(context, leases, dispatcher);
+        slotRepairs = new SlotRepairs(context, leases, dispatcher);
         migrations = new Migrations(context, leases);
         operations = new OperationRequests(context, new PlanWeighing(migrations));
         spares = new Spares(context);
@@ -187,16 +174,9 @@ final class Leadership {
         if (context.inCharge()) {
             // Somebody asked for their removal.
             retiredNodes.tick();
-            // These only watch during a pause.
-            outdatedCopies.tick();
-            orphanSlots.watch();
-            staleImports.tick();
+            slotRepairs.tick();
         }
         if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
-            orphanSlots.tick();
-            replicaMarks.tick();
-            foreignChanges.tick();
-            staleSlotViews.tick();
             spares.tick();
         }
     }

@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
  *
  * Slots that nobody owns any more are a repair of {@link RepairRule}.
  */
-public final class ForeignChanges {
+final class ForeignChanges {
     static final long SETTLED_MILLIS = 3000;
     private static final long PAUSE_MILLIS = 10_000;
 
@@ -54,11 +54,11 @@ public final class ForeignChanges {
     private long sinceNanos;
     private OptionalLong followedNanos = OptionalLong.empty();
 
-    public ForeignChanges(LoopContext context) {
+    ForeignChanges(LoopContext context) {
         this.context = context;
     }
 
-    public void tick() {
+    void tick() {
         boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.view(shard)
                 .primary()
                 .view()

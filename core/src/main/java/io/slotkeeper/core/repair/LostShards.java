@@ -56,10 +56,6 @@ public final class LostShards {
     /** Shards whose primary is deleting copies at this moment. */
     private final Set<String> purging = new HashSet<>();
 
-    public LostShards(LoopContext context, Leases leases) {
-        this(context, leases, new RepairDispatcher(context));
-    }
-
     public LostShards(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.leases = leases;
         this.context = context;

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  *
  * A slot of an open migration belongs to its operation and is left alone, as is one that is open on a shard in a maintenance pause.
  */
-public final class OrphanSlots {
+final class OrphanSlots {
     private static final long AGAIN_AFTER_MILLIS = 3000;
 
     private final LoopContext context;
@@ -70,22 +70,18 @@ public final class OrphanSlots {
         }
     }
 
-    public OrphanSlots(LoopContext context) {
-        this(context, new RepairDispatcher(context));
-    }
-
-    public OrphanSlots(LoopContext context, RepairDispatcher dispatcher) {
+    OrphanSlots(LoopContext context, RepairDispatcher dispatcher) {
         this.context = context;
         this.dispatcher = dispatcher;
         this.orphans = new Orphans(context);
     }
 
     /** Also during a pause, in which nothing is done about them. */
-    public void watch() {
+    void watch() {
         orphans.look();
     }
 
-    public void tick() {
+    void tick() {
         if (work.isEmpty()) {
             orphans.due().flatMap(orphan -> begin(orphan).stream()).findFirst().ifPresent(this::count);
         }

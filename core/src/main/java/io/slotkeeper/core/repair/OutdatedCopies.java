@@ -33,7 +33,7 @@ import java.util.function.Function;
  * the owner has no mark, and is the same process as before that start
  * </pre>
  */
-public final class OutdatedCopies {
+final class OutdatedCopies {
     private static final int SLOTS_AT_ONCE = 512;
     private static final long SLICE_MILLIS = 250;
     private static final SlotRepair REPAIR = SlotRepair.PURGE_LEFTOVER_KEYS;
@@ -56,17 +56,13 @@ public final class OutdatedCopies {
      */
     private record Primary(NodeView view, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
 
-    public OutdatedCopies(LoopContext context, Leases leases) {
-        this(context, leases, new RepairDispatcher(context));
-    }
-
-    public OutdatedCopies(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
+    OutdatedCopies(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
         this.dispatcher = dispatcher;
         this.leases = leases;
     }
 
-    public void tick() {
+    void tick() {
         for (Shard shard : context.state().map().shards()) {
             NodeSight primary = context.sight(shard.primary());
             if (primary.isUpAs(NodeRole.PRIMARY)) {

@@ -36,10 +36,6 @@ public final class Reconciler {
     /** When an agent's node was last introduced to the others. */
     private final Map<String, Long> introducedNanos = new HashMap<>();
 
-    public Reconciler(LoopContext context, Leases leases) {
-        this(context, leases, new RepairDispatcher(context));
-    }
-
     public Reconciler(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
         this.leases = leases;

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * <p>So the primaries renew their claims one after the other, the one with the lowest config epoch first: who is taken for the owner of
  * another one's slots has a higher epoch than that one, and must not raise it before.
  */
-public final class StaleSlotViews {
+final class StaleSlotViews {
     private static final long TURN_MILLIS = 1000;
     /** It did not help: somebody else has to look. */
     private static final long REST_MILLIS = 600_000;
@@ -52,17 +52,13 @@ public final class StaleSlotViews {
     /** How often all have renewed their claims, in vain. */
     private int rounds;
 
-    public StaleSlotViews(LoopContext context, Leases leases) {
-        this(context, leases, new RepairDispatcher(context));
-    }
-
-    public StaleSlotViews(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
+    StaleSlotViews(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
         this.dispatcher = dispatcher;
         this.leases = leases;
     }
 
-    public void tick() {
+    void tick() {
         Optional<Node> mistaken = mistaken();
         if (mistaken.isEmpty()) {
             forget();
