@@ -3,7 +3,7 @@ package io.slotkeeper.cli.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.cli.system.Storm.Hosts;
-import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.TestNetwork;
@@ -106,7 +106,7 @@ final class Strikes {
     }
 
     void outlastBans() {
-        forgottenNanos.ifPresent(since -> Await.pass(since, Duration.ofMillis(Bans.MILLIS)));
+        forgottenNanos.ifPresent(since -> Await.pass(since, Duration.ofMillis(ForgetBlacklist.MILLIS)));
     }
 
     private void forget(String forgotten, String node) {

@@ -41,7 +41,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final Patience patience;
     private final ClaimTable claims = new ClaimTable(this);
     private final ConfigEpochs configEpochs = new ConfigEpochs(claims);
-    private final Bans bans = new Bans();
+    private final ForgetBlacklist bans = new ForgetBlacklist();
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
     private final UnreportedRestarts restarts = new UnreportedRestarts();
@@ -106,7 +106,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         return configEpochs;
     }
 
-    Bans bans() {
+    ForgetBlacklist bans() {
         return bans;
     }
 
@@ -115,7 +115,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         claims.findForgottenOwners();
     }
 
-    /** Whether the other nodes keep forgetting it, see {@link Bans}. */
+    /** Whether the other nodes keep forgetting it, see {@link ForgetBlacklist}. */
     public boolean isBanned(Node node) {
         return bans.isBanned(node.id(), now) || claims.isForgotten(node.id());
     }

@@ -54,11 +54,6 @@ public final class ConfigEpochs {
         this.claims = claims;
     }
 
-    /** See {@link ClaimTable#sharesEpoch}. */
-    public boolean isShared(ShardView view, NodeSight node) {
-        return claims.sharesEpoch(view, node);
-    }
-
     void onClaim(long epoch, Moment now) {
         if (epoch > highestClaim) {
             highestClaim = epoch;
@@ -82,7 +77,7 @@ public final class ConfigEpochs {
     }
 
     /** Records that a node without slots has a higher epoch than this. */
-    public void isOutranked(long epoch) {
+    public void markOutranked(long epoch) {
         outranked = Math.max(outranked, epoch);
     }
 
@@ -93,7 +88,7 @@ public final class ConfigEpochs {
                 stuckPrimaries.put(shard.id(), ClaimTable.epochOf(node));
             }
         } else if (raised) {
-            isOutranked(above);
+            markOutranked(above);
         } else if (above == highestClaim) {
             level.add(node.id());
         }

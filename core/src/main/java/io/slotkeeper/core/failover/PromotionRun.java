@@ -5,7 +5,7 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.OpenSlots;
-import io.slotkeeper.core.context.Rivals;
+import io.slotkeeper.core.context.SlotClaim;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -239,7 +239,7 @@ abstract class PromotionRun {
         boolean followsAnother = election.epoch() > shard.epoch() + 1;
         view.nodes().filter(node -> !node.id().equals(candidate.id())).forEach(node -> {
             long claim = node.view().map(NodeView::configEpoch).orElse(0L);
-            boolean shared = context.configEpochs().isShared(view, node)
+            boolean shared = context.claims().sharesEpoch(view, node)
                     || (node.id().equals(former.id()) && (isServedWith(claim) || mayBeTaken(node, claim)));
             boolean unknown = takesSlots
                     || mayInheritClaims()
@@ -247,9 +247,7 @@ abstract class PromotionRun {
                     || context.configEpochs().mayHaveRisen(node.id());
             if (node.id().equals(former.id()) ? unknown : followsAnother && node.agentLost()) {
                 formers.add(new FormerPrimary(node.id(), Long.MAX_VALUE));
-            } else if (shared
-                    || new Rivals(view).mayRunAndClaim(node)
-                    || node.id().equals(former.id())) {
+            } else if (shared || SlotClaim.mayBeLive(view, node) || node.id().equals(former.id())) {
                 formers.add(new FormerPrimary(node.id(), shared ? claim + 1 : claim));
             }
         });

@@ -96,7 +96,7 @@ final class SwitchoverRun extends PromotionRun {
             ordering = false;
             raising = !outcome.done() && mayBeHelped();
             if (outcome.done()) {
-                context.configEpochs().isOutranked(claim.getAsLong());
+                context.configEpochs().markOutranked(claim.getAsLong());
             }
             if (outcome.kind() == CommandOutcome.Kind.UNKNOWN) {
                 abort(AbortCode.SWITCHOVER_TIMED_OUT, outcome.text());

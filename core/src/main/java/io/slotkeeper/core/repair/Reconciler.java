@@ -2,9 +2,9 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
@@ -108,7 +108,7 @@ public final class Reconciler {
             return true;
         }
         Long last = introducedNanos.put(node.agent(), context.now().nanos());
-        return last == null || context.now().millisSince(last) >= Bans.MILLIS;
+        return last == null || context.now().millisSince(last) >= ForgetBlacklist.MILLIS;
     }
 
     private void note(Shard shard, NodeSight sight, RepairRule rule, int attempts, CommandOutcome outcome) {

@@ -3,7 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.context.Bans;
+import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.core.decide.SkipReason;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.map.Node;
@@ -38,7 +38,7 @@ final class Aftermath {
     private static final long UNHEARD_MILLIS = DetectionSettings.defaults().graceMillis();
 
     /** A move may wait for the end of a ban. */
-    static final long READY_MILLIS = Bans.MILLIS + 15_000;
+    static final long READY_MILLIS = ForgetBlacklist.MILLIS + 15_000;
 
     private static final long DECISION_MILLIS = 1_000;
     private static final long LOOK_MILLIS = 20;

@@ -5,8 +5,8 @@ import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
 import static io.slotkeeper.simulation.scenario.AskedOperations.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Bans;
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
@@ -223,7 +223,7 @@ class ValkeyScenarioTest {
         cluster.run(1000);
         Operation back = accepted(cluster, request(OperationKind.MOVE, "s1"));
         assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.RUNNING);
-        cluster.run(Bans.MILLIS);
+        cluster.run(ForgetBlacklist.MILLIS);
         assertThat(awaitEnd(cluster, back)).isEqualTo(OperationState.DONE);
     }
 
@@ -235,7 +235,7 @@ class ValkeyScenarioTest {
         Operation added = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", name));
 
         assertThat(awaitEnd(cluster, added)).isEqualTo(OperationState.RUNNING);
-        cluster.run(Bans.MILLIS);
+        cluster.run(ForgetBlacklist.MILLIS);
         assertThat(awaitEnd(cluster, added)).isEqualTo(OperationState.DONE);
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * and with it its slots and the marks that name it. Right after an introduction all looks well. Of other bans a leader knows
  * only the {@link ForgottenOwners}. Soft state of one leader.
  */
-public final class Bans {
+public final class ForgetBlacklist {
     /** Servers count the minute in whole seconds, and each that passes a ban on may round it up. */
     public static final long MILLIS = 65_000;
 
