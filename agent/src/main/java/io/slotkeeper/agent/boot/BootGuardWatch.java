@@ -6,6 +6,8 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.ServerRelease;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +63,9 @@ public final class BootGuardWatch {
             guard = server.bootGuard();
             markedNanos = System.nanoTime() - MARK_EVERY_NANOS;
         }
-        boolean marks = !server.release().startsWith("Redis 6.");
+        boolean marks = ServerRelease.parse(server.release())
+                .filter(Capability.LOCAL_SCRIPT_CACHE::isIn)
+                .isPresent();
         if (marks && !asking && guard != BootGuard.MISSING && System.nanoTime() - markedNanos >= MARK_EVERY_NANOS) {
             exchangeMark();
         }

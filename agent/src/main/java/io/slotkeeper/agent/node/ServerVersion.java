@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +39,16 @@ public record ServerVersion(int major, int minor, int patch) {
                 Integer.parseInt(matcher.group(1)),
                 Integer.parseInt(matcher.group(2)),
                 patch == null ? 0 : Integer.parseInt(patch));
+    }
+
+    /**
+     * Whether the server that sent this {@code INFO server} reply has the capability.
+     *
+     * @throws IllegalArgumentException if the reply has no version
+     */
+    public static boolean has(InfoReply server, Capability capability) {
+        ServerVersion version = parse(server.text(server.isValkey() ? "valkey_version" : "redis_version"));
+        return capability.isIn(new ServerRelease(server.isValkey(), version.major, version.minor, version.patch));
     }
 
     /** Whether it is this version or a later one. */

@@ -9,6 +9,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.ServingNode;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -32,9 +33,7 @@ final class HiddenKeys {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }
-            InfoReply server = InfoReply.parse(reply.text());
-            return Future.succeededFuture(!server.isValkey()
-                    && ServerVersion.parse(server.text("redis_version")).atLeast(8, 4));
+            return Future.succeededFuture(ServerVersion.has(InfoReply.parse(reply.text()), Capability.HIDES_KEYS));
         });
     }
 

@@ -11,6 +11,7 @@ import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -66,8 +67,7 @@ final class ReplicaCopies {
         }
         return node.run(NodeRequests.of("INFO")).compose(info -> {
             InfoReply own = InfoReply.parse(info.text());
-            if (own.onlineReplicas() == 0
-                    || ServerVersion.parse(own.text("redis_version")).atLeast(7, 2)) {
+            if (own.onlineReplicas() == 0 || ServerVersion.has(own, Capability.REPLICATES_SLOT_DELETION)) {
                 return Future.succeededFuture(Optional.empty());
             }
             List<Future<Optional<Found>>> counts = FED.matcher(info.text())

@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.scale;
 
-import io.slotkeeper.bus.ReportSender;
+import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -8,8 +8,10 @@ import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
@@ -33,17 +35,17 @@ final class PlayedAgent {
 
     private static final int BEATS_PER_SECOND = 10;
     private static final int BEATS_PER_LOAD = 20;
-    private static final int BEATS_PER_CONDITION = 50;
     private static final long NANOS_PER_BYTE = 100_000;
     private static final long START_NANOS = System.nanoTime();
 
     private final PlayedCluster cluster;
     private final int node;
     private final AgentIdentity identity;
-    private final Lines lines;
-    private final ReportSender reports;
+    private final NodeCondition condition;
+    private final Heartbeats heartbeats;
     private final Listener listener;
     private Optional<LeaseGrant> lease = Optional.empty();
+    private Optional<DataReport> data = Optional.empty();
     private NodeView view;
     private long sequence;
     private long beats;
@@ -61,8 +63,13 @@ final class PlayedAgent {
         this.cluster = cluster;
         this.node = node;
         this.identity = identity;
-        this.lines = lines;
-        this.reports = new ReportSender(lines);
+        this.heartbeats = new Heartbeats(lines);
+        this.condition = NodeCondition.of(
+                identity.name(),
+                identity.instance(),
+                Optional.empty(),
+                Optional.of(Map.of("default", "0")),
+                Optional.of(Map.of()));
         this.listener = listener;
         this.beats = node;
         lines.hear(identity.leaseAddress(), message -> granted(LeaseGrant.decode(message)));
@@ -75,53 +82,44 @@ final class PlayedAgent {
 
     /** To be called ten times a second. */
     void beat() {
-        report();
         beats++;
-        if (beats % BEATS_PER_SECOND == 0) {
-            tellOfTheSecond();
-        }
-        if (beats % BEATS_PER_LOAD == 0) {
-            lines.send(
-                    AddressNames.LOADS,
-                    new NodeLoad(identity.name(), Map.of(NodeLoad.MEMORY_BYTES, view.offset(), NodeLoad.CLIENTS, 1L))
-                            .encode());
-        }
-        if (beats % BEATS_PER_CONDITION == 0) {
-            NodeCondition condition = NodeCondition.of(
-                    identity.name(),
-                    identity.instance(),
-                    Optional.empty(),
-                    Optional.of(Map.of("default", "0")),
-                    Optional.of(Map.of()));
-            lines.send(AddressNames.CONDITIONS, condition.encode());
-        }
+        send(beats % BEATS_PER_SECOND == 0, beats % BEATS_PER_LOAD == 0);
     }
 
     void report() {
-        reports.send(look());
+        send(false, false);
     }
 
-    private void tellOfTheSecond() {
+    private void send(boolean readsData, boolean measuresLoad) {
+        AgentReport report = look();
         String name = identity.name();
+        if (readsData) {
+            Lineage lineage = Lineage.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
+            data = Optional.of(new DataReport(
+                    name,
+                    view.runId(),
+                    view.replicationId(),
+                    Optional.of(lineage),
+                    beats / BEATS_PER_SECOND,
+                    -1,
+                    0,
+                    ""));
+        }
         long leaseMillis =
                 lease.map(LeaseGrant::timing).orElseGet(LeaseTiming::defaults).leaseMillis();
-        lines.send(
-                AddressNames.NOTES,
-                new AgentNote(name, identity.instance(), leaseMillis, "", KillReason.NONE, 0, 0).encode());
-        lines.send(AddressNames.OUTSIDE, new OutsideReport(name, Optional.empty()).encode());
-        Lineage lineage = Lineage.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
-        lines.send(
-                AddressNames.DATA,
-                new DataReport(
-                                name,
-                                view.runId(),
-                                view.replicationId(),
-                                Optional.of(lineage),
-                                beats / BEATS_PER_SECOND,
-                                -1,
-                                0,
-                                "")
-                        .encode());
+        heartbeats.send(new Heartbeat(
+                FeatureLevel.LATEST,
+                report,
+                Optional.of(new AgentNote(
+                        name, identity.instance(), leaseMillis, "", KillReason.NONE, 0, 0, Optional.empty())),
+                data,
+                Optional.of(condition),
+                Optional.of(new OutsideReport(name, Optional.empty())),
+                measuresLoad
+                        ? Optional.of(
+                                new NodeLoad(name, Map.of(NodeLoad.MEMORY_BYTES, view.offset(), NodeLoad.CLIENTS, 1L)))
+                        : Optional.empty(),
+                Optional.empty()));
     }
 
     private AgentReport look() {

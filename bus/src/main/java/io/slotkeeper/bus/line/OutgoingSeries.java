@@ -4,6 +4,7 @@ import io.slotkeeper.bus.line.LineFrame.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -14,44 +15,40 @@ final class OutgoingSeries {
     private final String address;
     private final String sign;
     private final long number;
-    /** Those that can read a brief message. */
+    private final Optional<String> successor;
+    /** The lines that took the previous message and can read a brief one. */
     private List<Line> informed = List.of();
 
     /** @param number tells it from other series of this process; not 0 */
-    OutgoingSeries(String address, long number) {
+    OutgoingSeries(String address, long number, Optional<String> successor) {
         this.address = address;
         this.sign = IncomingSeries.sign(address);
         this.number = number;
+        this.successor = successor;
     }
 
-    void send(Collection<Line> lines, byte[] whole) {
-        informed = inform(lines, whole);
-    }
-
-    void repeat(Collection<Line> lines, byte[] brief, Supplier<byte[]> whole) {
-        byte[] frame = frame(brief);
+    void write(Collection<Line> lines, Optional<byte[]> brief, Supplier<byte[]> whole) {
         List<Line> known = new ArrayList<>();
         List<Line> others = new ArrayList<>();
-        lines.forEach(line -> (informed.contains(line) ? known : others).add(line));
-        known.forEach(line -> line.writeOrDrop(frame));
-        if (!others.isEmpty()) {
-            known.addAll(inform(others, whole.get()));
-        }
-        informed = known;
-    }
-
-    private List<Line> inform(Collection<Line> lines, byte[] whole) {
-        byte[] frame = frame(whole);
-        List<Line> reached = new ArrayList<>();
         for (Line line : lines) {
-            if (line.writeOrDrop(frame) && line.served().contains(sign)) {
-                reached.add(line);
+            if (successor.filter(line.served()::contains).isEmpty()) {
+                (brief.isPresent() && informed.contains(line) ? known : others).add(line);
             }
         }
-        return reached;
+        informed = new ArrayList<>();
+        write(known, brief::orElseThrow);
+        write(others, whole);
     }
 
-    private byte[] frame(byte[] body) {
-        return new LineFrame(Kind.MESSAGE, number, address, body).encode();
+    private void write(List<Line> lines, Supplier<byte[]> body) {
+        if (lines.isEmpty()) {
+            return;
+        }
+        byte[] frame = new LineFrame(Kind.MESSAGE, number, address, body.get()).encode();
+        for (Line line : lines) {
+            if (line.writeOrDrop(frame) && line.served().contains(sign)) {
+                informed.add(line);
+            }
+        }
     }
 }

@@ -11,10 +11,13 @@ public interface Series {
     void send(byte[] whole);
 
     /**
-     * Sends a message that says what the last one of {@link #send} has said, but for what its brief form holds.
+     * Sends a message that has a brief form, which only a reader of the previous message understands.
      *
-     * @param brief for those who {@link Lines#hearSeries hear series}, and have got a whole message since then
+     * @param brief for those who {@link Lines#hearSeries hear series} and were sent the previous message
      * @param whole for all others; may be called on another thread
      */
     void repeat(byte[] brief, Supplier<byte[]> whole);
+
+    /** Returns a new series to the same address that skips the processes that serve another one. */
+    Series unlessServed(String successor);
 }

@@ -143,22 +143,34 @@ final class Switchboard implements Lines {
 
     @Override
     public Series series(String address) {
-        OutgoingSeries outgoing = new OutgoingSeries(address, seriesBegun.incrementAndGet());
+        return series(address, Optional.empty());
+    }
+
+    private Series series(String address, Optional<String> successor) {
+        OutgoingSeries outgoing = new OutgoingSeries(address, seriesBegun.incrementAndGet(), successor);
         return new Series() {
             @Override
             public void send(byte[] whole) {
-                onContext(() -> {
-                    tellHere(address, () -> whole);
-                    outgoing.send(reach(address), whole);
-                });
+                write(Optional.empty(), () -> whole);
             }
 
             @Override
             public void repeat(byte[] brief, Supplier<byte[]> whole) {
+                write(Optional.of(brief), whole);
+            }
+
+            private void write(Optional<byte[]> brief, Supplier<byte[]> whole) {
                 onContext(() -> {
-                    tellHere(address, whole);
-                    outgoing.repeat(reach(address), brief, whole);
+                    if (successor.filter(extensions::containsKey).isEmpty()) {
+                        tellHere(address, whole);
+                    }
+                    outgoing.write(reach(address), brief, whole);
                 });
+            }
+
+            @Override
+            public Series unlessServed(String other) {
+                return series(address, Optional.of(other));
             }
         };
     }

@@ -64,7 +64,6 @@ class SeriesTest {
         assertThat(listeners).noneMatch(heard -> heard.contains("one") && heard.contains("other"));
     }
 
-    /** As a coordinator of the first release does. */
     @Test
     void whoHearsSingleMessagesGetsAllOfThemWhole() {
         List<String> single = new CopyOnWriteArrayList<>();
@@ -76,7 +75,6 @@ class SeriesTest {
         assertThat(single).containsOnly("up");
     }
 
-    /** As an agent of the first release sends them. */
     @Test
     void singleMessagesAreHeardToo() {
         coordinator(0).lines().hearSeries(ADDRESS, this::listener);

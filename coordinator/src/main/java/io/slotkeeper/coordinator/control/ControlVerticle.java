@@ -1,20 +1,15 @@
 package io.slotkeeper.coordinator.control;
 
+import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.coordinator.load.ClusterLoad;
-import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
-import io.slotkeeper.core.protocol.AddressNames;
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.OutsideReport;
-import io.slotkeeper.core.protocol.ReportReader;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -36,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * The shell around the control loop: feeds it events, one at a time on the event loop of the lines, and carries out its effects.
  *
  * <pre>
- * agents' reports   ─┐                       ┌─ propose → consensus log
+ * heartbeats        ─┐                       ┌─ propose → consensus log
  * log, membership   ─┼→ ControlLoop.step() ──┼─ send    → agents
  * ticks, requests   ─┘                       └─ answer, note, probe, metrics
  * </pre>
@@ -64,7 +59,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final ClusterLoad load;
     private final PendingAnswers requests = new PendingAnswers();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
-    private final Map<String, AgentReport> backlog = new LinkedHashMap<>();
+    private final Map<String, Heartbeat> backlog = new LinkedHashMap<>();
     private Announcements frames;
     private Announcements notes;
     private final CommandSender commands;
@@ -99,57 +94,34 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         ports.inbox().attach(context);
         leadership.serve();
         earshot.serve();
-        ports.lines().hearSeries(AddressNames.REPORTS, this::reportListener);
-        hear(AddressNames.OUTSIDE, message -> step(new ControlEvent.OutsideTold(OutsideReport.decode(message))));
-        hear(AddressNames.DATA, message -> step(new ControlEvent.DataTold(DataReport.decode(message))));
-        hear(
-                AddressNames.CONDITIONS,
-                message -> step(new ControlEvent.ConditionReceived(NodeCondition.decode(message))));
-        hear(AddressNames.NOTES, message -> step(new ControlEvent.NoteReceived(AgentNote.decode(message))));
         load.listen(ports.lines());
+        Heartbeats.listen(ports.lines(), this::onHeartbeat);
         return Future.succeededFuture();
     }
 
-    private void hear(String address, Consumer<byte[]> listener) {
-        ports.lines().hear(address, lenient(address, listener));
-    }
-
-    private Consumer<byte[]> reportListener() {
-        ReportReader reader = new ReportReader();
-        return lenient(AddressNames.REPORTS, message -> reported(reader.read(message)));
-    }
-
-    private static Consumer<byte[]> lenient(String address, Consumer<byte[]> listener) {
-        return message -> {
-            try {
-                listener.accept(message);
-            } catch (MalformedEncodingException e) {
-                LOG.warn("Ignored a message to {} that cannot be read: {}", address, e.getMessage());
-            }
-        };
-    }
-
-    private void reported(AgentReport report) {
+    private void onHeartbeat(Heartbeat heartbeat) {
+        heartbeat.load().ifPresent(measured -> load.told(measured.encode()));
         if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
-            step(new ControlEvent.ReportReceived(report));
+            step(new ControlEvent.HeartbeatReceived(heartbeat));
         } else {
-            catchUp(report);
+            catchUp(heartbeat);
         }
     }
 
-    /** Of what has piled up while this process was not run, the newest report of each agent is all that counts. */
-    private void catchUp(AgentReport report) {
+    /** Of the heartbeats that piled up while this process was not run, only the newest of each agent counts. */
+    private void catchUp(Heartbeat heartbeat) {
         if (backlog.isEmpty()) {
             context.runOnContext(v -> {
-                List<AgentReport> newest = List.copyOf(backlog.values());
+                List<Heartbeat> newest = List.copyOf(backlog.values());
                 backlog.clear();
-                newest.forEach(each -> step(new ControlEvent.ReportReceived(each)));
+                newest.forEach(each -> step(new ControlEvent.HeartbeatReceived(each)));
             });
         }
+        AgentIdentity agent = heartbeat.report().identity();
         backlog.merge(
-                report.identity().name() + " " + report.identity().instance(),
-                report,
-                (one, other) -> other.sequence() > one.sequence() ? other : one);
+                agent.name() + " " + agent.instance(),
+                heartbeat,
+                (one, other) -> other.report().sequence() > one.report().sequence() ? other : one);
     }
 
     private void tick() {

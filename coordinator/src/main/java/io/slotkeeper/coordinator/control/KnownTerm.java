@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.protocol.AddressNames;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 
@@ -10,11 +10,10 @@ import java.nio.charset.StandardCharsets;
  * What a coordinator answers at {@link AddressNames#term}.
  *
  * @param term that it knows
- * @param level of the records that the log may hold as far as it is concerned, see {@link RecordType}; 0 for one of the first release, which
- *     tells none
+ * @param level its {@link FeatureLevel}
  */
 public record KnownTerm(long term, int level) {
-    /** Asks for the level as well; a coordinator of the first release tells its term whatever the question is. */
+    /** A coordinator of 0.2.0 omits its level if the question is empty. */
     private static final byte[] QUESTION = "level".getBytes(StandardCharsets.US_ASCII);
 
     /** Asks a coordinator; fails when it does not answer in time. */
@@ -25,10 +24,10 @@ public record KnownTerm(long term, int level) {
 
     private static KnownTerm of(byte[] answer) {
         String[] words = new String(answer, StandardCharsets.US_ASCII).split(" ", -1);
-        return new KnownTerm(Long.parseLong(words[0]), words.length > 1 ? Integer.parseInt(words[1]) : 0);
+        return new KnownTerm(Long.parseLong(words[0]), Integer.parseInt(words[1]));
     }
 
-    byte[] answerTo(byte[] question) {
-        return (question.length == 0 ? "" + term : term + " " + level).getBytes(StandardCharsets.US_ASCII);
+    byte[] encode() {
+        return (term + " " + level).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -5,6 +5,7 @@ import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ final class LeadershipCheck {
     private final int level;
     private final Supplier<Set<String>> group;
     private final Consumer<ControlEvent> loop;
-    /** What records the others can read, as far as they have told. */
+    /** The feature levels that the others have announced. */
     private final Map<String, Integer> levels = new HashMap<>();
 
     LeadershipCheck(Lines lines, ControlPorts ports, Consumer<ControlEvent> loop) {
@@ -43,11 +44,10 @@ final class LeadershipCheck {
         this.loop = loop;
     }
 
-    /** Tells the others what term this coordinator knows, and on demand which records it is to read. */
+    /** Answers with this coordinator's term and feature level. */
     void serve() {
         lines.answer(
-                AddressNames.term(self),
-                question -> Future.succeededFuture(new KnownTerm(log.term(), level).answerTo(question)));
+                AddressNames.term(self), question -> Future.succeededFuture(new KnownTerm(log.term(), level).encode()));
     }
 
     /** Asks now; the outcome is told exactly once. */
@@ -74,8 +74,10 @@ final class LeadershipCheck {
         return answer.term();
     }
 
-    private int readableLevel(List<String> others) {
-        return others.stream().mapToInt(other -> levels.getOrDefault(other, 0)).reduce(level, Math::min);
+    private int clusterLevel(List<String> others) {
+        return others.stream()
+                .mapToInt(other -> levels.getOrDefault(other, FeatureLevel.V0_1))
+                .reduce(level, Math::min);
     }
 
     /** What another coordinator says of the leadership. */
@@ -107,7 +109,7 @@ final class LeadershipCheck {
             higher += answer == Answer.DEPOSES ? 1 : 0;
             if (!told && 2 * yes > group) {
                 told = true;
-                loop.accept(new ControlEvent.LeadershipConfirmed(effect.round(), readableLevel(others)));
+                loop.accept(new ControlEvent.LeadershipConfirmed(effect.round(), clusterLevel(others)));
             } else if (!told && 2 * no >= group) {
                 told = true;
                 LOG.debug("The leadership of term {} was not confirmed", effect.term());

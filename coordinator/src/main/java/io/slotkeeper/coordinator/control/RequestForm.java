@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How requests and results travel between coordinators: as {@link RecordJson}, at one address for each kind. While a group is upgraded its
- * leader may be of the first release, or whoever asks it: what that one has settled differently stands here, and nowhere else.
+ * How requests and results travel between coordinators: as {@link RecordJson}, at one address for each kind. The forms are those
+ * of 0.2.0, because the leader or the caller may run that release during an upgrade.
  */
 enum RequestForm {
     PROMOTION("promote", List.of(PromotionRequest.class)) {
-        /** A leader of the first release, which knows no dry run, refuses this kind instead of carrying it out. */
+        /** A dry run travels as a kind of its own, so that no leader can mistake it for a real promotion. */
         private static final String DRY_RUN = "DRY_RUN_OF_";
 
         @Override
@@ -43,8 +43,6 @@ enum RequestForm {
 
         @Override
         Result readDone(JsonObject json) {
-            // The first release does not say what it costs.
-            json.put("loss", json.getString("loss", ""));
             return json.containsKey("tookMicros")
                     ? RecordJson.read(json, PromotionResult.Promoted.class)
                     : RecordJson.read(json, PromotionResult.Planned.class);

@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.group;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.control.KnownTerm;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class WayBack {
         voters.forEach(voter -> asked.put(
                 voter.id(),
                 KnownTerm.ask(lines, voter.id(), ASK_MILLIS)
-                        .map(answer -> answer.level() < RecordType.NEWEST_LEVEL)
+                        .map(answer -> answer.level() < FeatureLevel.V0_2)
                         .otherwise(false)));
         String keepers = asked.entrySet().stream()
                 .filter(voter -> CoordinatorGroup.await(voter.getValue()))

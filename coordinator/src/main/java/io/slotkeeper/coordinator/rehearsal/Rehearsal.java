@@ -8,17 +8,18 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.RecordCodec;
-import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -92,7 +93,7 @@ public final class Rehearsal {
     /** Leases get longer when there is least time for a first run of anything. */
     private void limitProcessor() {
         reportBoth();
-        step(new ControlEvent.NoteReceived(cluster.limited()));
+        receive(cluster.limited(nanos));
     }
 
     private void reportBoth() {
@@ -103,8 +104,11 @@ public final class Rehearsal {
     }
 
     private void report(int node, ProcessState process) {
-        byte[] bytes = cluster.report(node, process, nanos).encode();
-        step(new ControlEvent.ReportReceived(new ReportReader().read(bytes)));
+        receive(Heartbeat.of(FeatureLevel.LATEST, cluster.report(node, process, nanos)));
+    }
+
+    private void receive(Heartbeat heartbeat) {
+        step(new ControlEvent.HeartbeatReceived(new HeartbeatReader().read(heartbeat.encode())));
     }
 
     private void step(ControlEvent event) {
@@ -121,7 +125,7 @@ public final class Rehearsal {
             byte[] reply = cluster.obey(send.agent(), command, nanos).encode();
             step(new ControlEvent.ReplyReceived(CommandReply.decode(reply)));
         } else if (effect instanceof Effect.ConfirmLeadership confirm) {
-            step(new ControlEvent.LeadershipConfirmed(confirm.round(), RecordType.NEWEST_LEVEL));
+            step(new ControlEvent.LeadershipConfirmed(confirm.round(), FeatureLevel.LATEST));
         } else if (effect instanceof Effect.Grant grant) {
             LeaseGrant.decode(grant.grant().encode());
         }

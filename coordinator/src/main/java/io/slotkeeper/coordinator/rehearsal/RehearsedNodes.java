@@ -9,8 +9,10 @@ import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
@@ -71,10 +73,19 @@ final class RehearsedNodes {
                 Optional.of(view(index)));
     }
 
-    /** What the primary's agent notes under the lowest processor limit. */
-    AgentNote limited() {
+    /** The heartbeat of the primary's agent under the lowest CPU limit. */
+    Heartbeat limited(long nanos) {
         AgentIdentity agent = identity(primary);
-        return new AgentNote(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1);
+        AgentNote note = new AgentNote(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
+        return new Heartbeat(
+                FeatureLevel.LATEST,
+                report(primary, ProcessState.UP, nanos),
+                Optional.of(note),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Does what the order says, as far as others would notice. */

@@ -9,9 +9,9 @@ import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -46,34 +46,32 @@ class LeadershipCheckTest {
     @Test
     void aloneItIsConfirmedWithoutAsking() {
         assertThat(check(new Leader(7, true), "c1"))
-                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, RecordType.NEWEST_LEVEL));
+                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.LATEST));
     }
 
-    /** A coordinator of the first release tells its term only, and reads none of the later records. */
     @Test
-    void recordsAreForCoordinatorsThatHaveAllToldToReadThem() {
+    void theFeatureLevelIsTheLowestThatAnyCoordinatorAnnounces() {
         answers("c2", "7 1");
         assertThat(check(new Leader(7, true), "c1", "c2"))
-                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, RecordType.NEWEST_LEVEL));
+                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.V0_2));
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(CONFIRMED);
-        answers("c2", "7");
+        answers("c2", "7 0");
         assertThat(check(new Leader(7, true), "c1", "c2")).isEqualTo(CONFIRMED);
     }
 
     @Test
     void whoKeepsTheWayBackHasNothingWrittenThatTheReleaseBeforeCannotRead() {
         answers("c2", "7 1");
-        assertThat(check(RecordType.LEVEL_BEFORE, new Leader(7, true), "c1", "c2"))
-                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, RecordType.LEVEL_BEFORE));
+        assertThat(check(FeatureLevel.ROLLBACK, new Leader(7, true), "c1", "c2"))
+                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.ROLLBACK));
     }
 
-    /** The first release asks with an empty body, and takes the whole answer for a number. */
     @Test
-    void whoAsksForTheTermOnlyGetsNothingElse() {
+    void theAnswerHasTermAndLevel() {
         ControlPorts ports = new ControlPorts(
                 "c1",
                 () -> Set.of("c1"),
-                RecordType.NEWEST_LEVEL,
+                FeatureLevel.LATEST,
                 lines,
                 new Inbox(),
                 new Leader(7, true),
@@ -81,10 +79,8 @@ class LeadershipCheckTest {
                 state -> {});
         new LeadershipCheck(lines, ports, told::add).serve();
 
-        assertThat(lines.ask(AddressNames.term("c1"), new byte[0], 1000).await())
-                .isEqualTo("7".getBytes(US_ASCII));
         assertThat(lines.ask(AddressNames.term("c1"), new byte[1], 1000).await())
-                .isEqualTo(("7 " + RecordType.NEWEST_LEVEL).getBytes(US_ASCII));
+                .isEqualTo(("7 " + FeatureLevel.LATEST).getBytes(US_ASCII));
     }
 
     @Test
@@ -138,7 +134,7 @@ class LeadershipCheckTest {
     }
 
     private void knows(String coordinator, long term) {
-        answers(coordinator, Long.toString(term));
+        answers(coordinator, term + " " + FeatureLevel.V0_1);
     }
 
     private void answers(String coordinator, String answer) {
@@ -146,7 +142,7 @@ class LeadershipCheckTest {
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {
-        return check(RecordType.NEWEST_LEVEL, log, peers);
+        return check(FeatureLevel.LATEST, log, peers);
     }
 
     private ControlEvent check(int level, ConsensusLog log, String... peers) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The texts are what coordinators of the first release write and read; they never change. */
+/** The texts are what coordinators of 0.2.0 write and read; they never change. */
 class RequestFormTest {
     private static final String ID = "00000000000000000000000000000000000000a1";
     private static final Node NODE = new Node(new NodeId(ID), "10.0.0.1", 6379, 16379, "a", "a1");
@@ -80,7 +80,7 @@ class RequestFormTest {
                 Arguments.of(
                         RequestForm.PROMOTION,
                         new PromotionResult.Promoted(43, NODE, 5123, 2001, ""),
-                        "{'version':43,'tookMicros':5123,'blockedMicros':2001," + NODE_FIELDS + "}"),
+                        "{'version':43,'tookMicros':5123,'blockedMicros':2001,'loss':''," + NODE_FIELDS + "}"),
                 Arguments.of(
                         RequestForm.MAINTENANCE,
                         new MaintenanceResult.Done("s1", Optional.of(NODE.id()), 0, "It is done."),

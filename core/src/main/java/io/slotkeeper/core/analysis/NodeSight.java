@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param reachable whether the node answered the leader's own probe; absent while that is not known
  * @param seesPrimary replica: whether its agent reached the shard's primary when it was asked; absent while not known
  * @param cutOffMillis replica: how long it has received nothing although its primary was up, as far as the leader has seen it; 0 when it does
- * @param data what its agent says of the data that the node has now; absent while it says nothing, as agents of earlier releases
+ * @param data what its agent says of the data that the node has now; absent until the agent has read it
  * @param dataAwaited its agent is about to say that: it has found the node, or another process of it, a moment ago
  * @param condition what its agent tells of what clients would meet there; absent when it does not
  * @param killed why its agent has killed the process that was last seen, {@link KillReason#NONE} when it has not

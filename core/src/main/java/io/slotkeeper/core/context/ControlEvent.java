@@ -1,12 +1,8 @@
 package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
@@ -37,21 +33,11 @@ public sealed interface ControlEvent {
     /** A proposal did not get through, or nobody knows whether it did. */
     record ProposalFailed(SlotMapRecord record, String why) implements ControlEvent {}
 
-    /** An agent reported. */
-    record ReportReceived(AgentReport report) implements ControlEvent {}
-
-    /** An agent said where clients outside reach its node. */
-    record OutsideTold(OutsideReport report) implements ControlEvent {}
-    /** An agent told of its node's data. */
-    record DataTold(DataReport report) implements ControlEvent {}
-    /** An agent told something beside its reports. */
-    record NoteReceived(AgentNote note) implements ControlEvent {}
+    /** An agent has sent a heartbeat. */
+    record HeartbeatReceived(Heartbeat heartbeat) implements ControlEvent {}
 
     /** Hazelcast found an agent's process gone. */
     record AgentDeparted(String agent) implements ControlEvent {}
-
-    /** An agent tells what clients would meet at its node. */
-    record ConditionReceived(NodeCondition condition) implements ControlEvent {}
 
     /** An agent answered a command. */
     record ReplyReceived(CommandReply reply) implements ControlEvent {}
@@ -88,10 +74,9 @@ public sealed interface ControlEvent {
     /**
      * A majority of the coordinators has confirmed the leadership, asked after the round began.
      *
-     * @param readableLevel the level of records that every coordinator of the group reads ({@link
-     *     io.slotkeeper.core.record.RecordType#level()}); 0 while one of them has not told
+     * @param featureLevel the lowest {@link io.slotkeeper.core.protocol.FeatureLevel} of all coordinators; 0 while one has not announced its own
      */
-    record LeadershipConfirmed(long round, int readableLevel) implements ControlEvent {}
+    record LeadershipConfirmed(long round, int featureLevel) implements ControlEvent {}
 
     /** The leadership was not confirmed. */
     record LeadershipDoubted(long round) implements ControlEvent {}

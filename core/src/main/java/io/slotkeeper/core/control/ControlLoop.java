@@ -10,6 +10,8 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.PublishTimed;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.Optional;
  * event                what happens
  * Tick                 every shard: analyse, decide, repair; form the cluster; keep paths warm (a follower: only that);
  *                      begin to renew leases. While nothing happens only the last two: {@link Quiet}
- * ReportReceived       detector; register the node; the reporter's shard: analyse, decide, repair
+ * HeartbeatReceived    detector; register the node; the reporter's shard: analyse, decide, repair
  * RecordApplied        state; a PRIMARY_ELECTED starts a promotion, an end of an election answers its request
  * ReplyReceived        the part that sent the command goes on
  * LeadershipConfirmed  grant leases for the heartbeats that had arrived before
@@ -64,17 +66,12 @@ public final class ControlLoop {
     }
 
     private void dispatch(ControlEvent event) {
-        if (event instanceof ControlEvent.ReportReceived received) {
-            onReport(received.report());
-        } else if (event instanceof ControlEvent.NoteReceived received) {
-            context.news().told(received.note(), context.now());
-            leadership.ifPresent(leader -> leader.heard(received.note()));
+        if (event instanceof ControlEvent.HeartbeatReceived received) {
+            onHeartbeat(received.heartbeat());
         } else if (event instanceof ControlEvent.ReplyReceived received) {
             noticeNews(received.reply().report());
             context.detector().heard(received.reply().report(), context.now());
             context.commandEnded(received.reply().commandId(), CommandOutcome.of(received.reply()));
-        } else if (event instanceof ControlEvent.DataTold told) {
-            context.news().told(told.report(), context.now());
         } else if (event instanceof ControlEvent.CommandLost lost) {
             context.commandEnded(lost.commandId(), CommandOutcome.lost(lost.delivered()));
         } else if (event instanceof ControlEvent.RecordApplied applied) {
@@ -86,14 +83,8 @@ public final class ControlLoop {
             context.replaceState(replaced.state());
         } else if (event instanceof ControlEvent.ProposalFailed failed) {
             leadership.ifPresent(leader -> leader.proposalFailed(failed.record(), failed.why()));
-        } else if (event instanceof ControlEvent.OutsideTold told) {
-            leadership.ifPresent(leader -> leader.heard(told.report()));
         } else if (event instanceof ControlEvent.AgentDeparted departed) {
             context.detector().departed(departed.agent());
-        } else if (event instanceof ControlEvent.ConditionReceived received) {
-            if (context.news().told(received.condition())) {
-                leadership.ifPresent(Leadership::stirred);
-            }
         } else if (event instanceof ControlEvent.NodeProbed probed) {
             context.probed(probed.node(), probed.found(), probed.runId());
         } else if (event instanceof ControlEvent.Published published) {
@@ -111,7 +102,7 @@ public final class ControlLoop {
     /** The event is about who leads. */
     private void dispatchLeadership(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipConfirmed confirmed) {
-            context.readableLevel(confirmed.readableLevel());
+            context.readableLevel(confirmed.featureLevel());
             leadership.ifPresent(leader -> leader.confirmed(confirmed.round()));
         } else if (event instanceof ControlEvent.LeadershipDoubted doubted) {
             leadership.ifPresent(leader -> leader.doubted(doubted.round()));
@@ -130,9 +121,18 @@ public final class ControlLoop {
         }
     }
 
-    private void onReport(AgentReport report) {
+    private void onHeartbeat(Heartbeat heartbeat) {
+        AgentReport report = heartbeat.report();
+        if (heartbeat.level() < FeatureLevel.OLDEST_AGENT) {
+            leadership.ifPresent(leader -> leader.refuseOutdated(report.identity()));
+            return;
+        }
         boolean news = noticeNews(report);
         FailureDetector.Hearing hearing = context.detector().heard(report, context.now());
+        Optional<Heartbeat> previous = context.news().latest(report.identity());
+        if (context.news().accept(heartbeat, context.now())) {
+            leadership.ifPresent(leader -> leader.onSections(heartbeat, previous));
+        }
         leadership.ifPresent(leader -> leader.heard(report, hearing, news));
     }
 

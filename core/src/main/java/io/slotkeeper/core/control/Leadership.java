@@ -30,10 +30,10 @@ import io.slotkeeper.core.overview.Differences;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationWatch;
 import io.slotkeeper.core.overview.Overviews;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.OutsideReport;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
@@ -206,13 +206,21 @@ final class Leadership {
         quiet.stir();
     }
 
-    void heard(AgentNote note) {
-        leases.heard(note);
+    void refuseOutdated(AgentIdentity agent) {
+        if (context.state().initialized()) {
+            registration.refuseOutdated(agent);
+        }
     }
 
-    /** An agent said where clients outside reach its node. */
-    void heard(OutsideReport report) {
-        registration.heard(report);
+    /** Acts on the optional sections of a heartbeat. */
+    void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
+        heartbeat
+                .note()
+                .ifPresent(note -> leases.heard(note, !heartbeat.note().equals(previous.flatMap(Heartbeat::note))));
+        heartbeat.outside().ifPresent(registration::heard);
+        if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
+            quiet.stir();
+        }
     }
 
     /**

@@ -39,7 +39,7 @@ final class DeclarationAgents {
         return sight.isUp() ? sight.condition() : Optional.empty();
     }
 
-    /** An agent of the first release could not even decode the command. */
+    /** Whether the agent has reported which declarations its node has. */
     boolean keepsDeclarations(Node node) {
         return conditionOf(node)
                 .filter(condition -> condition.declaredRevision().isPresent())

@@ -57,7 +57,8 @@ public record AgentSession(
         return report.view().map(NodeView::role);
     }
 
-    boolean speaks(AgentReport other) {
+    /** Whether the report comes from the same agent process. */
+    public boolean speaks(AgentReport other) {
         return report.identity().instance().equals(other.identity().instance());
     }
 }

@@ -8,7 +8,6 @@ import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.FenceReport;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** Writes the fences that agents report into the history, each once. Belongs to one leadership. */
 final class FenceHistory {
@@ -23,15 +22,16 @@ final class FenceHistory {
     }
 
     void onNote(AgentNote note) {
-        Optional<Node> node = context.state().nodeOfAgent(note.agent());
-        if (note.fence().isEmpty() || node.isEmpty()) {
+        if (note.fence().isEmpty()) {
             return;
         }
         FenceReport report = note.fence().get();
         Recorded last = recorded.get(note.agent());
         if (last == null || !last.instance.equals(note.instance()) || last.number < report.number()) {
-            recorded.put(note.agent(), new Recorded(note.instance(), report.number()));
-            record(node.get(), report);
+            context.state().nodeOfAgent(note.agent()).ifPresent(node -> {
+                recorded.put(note.agent(), new Recorded(note.instance(), report.number()));
+                record(node, report);
+            });
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class FenceTimer {
     private static final int MOST_REPORTS = 8;
-    /** Notes are not acknowledged, so each report goes into this many of those that follow a lease. */
+    /** A heartbeat may be lost, so each report goes into this many of those that follow a lease. */
     private static final int REPEATS = 2;
 
     private final Deque<FenceReport> reports = new ArrayDeque<>();

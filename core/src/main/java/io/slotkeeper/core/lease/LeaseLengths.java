@@ -23,7 +23,7 @@ import java.util.Optional;
  * </pre>
  *
  * So a later leader, which knows the log only, never waits too short for a lease of an earlier one; nor does a replica's agent that has
- * restarted, for a promise that it has forgotten. An agent of the first release says nothing, and its leases stay as they are.
+ * restarted, for a promise that it has forgotten.
  */
 final class LeaseLengths {
     /** Processor time that an agent must get within one lease: a full collection of its heap, and what is compiled meanwhile. */
@@ -82,7 +82,7 @@ final class LeaseLengths {
         LeaseTiming allowed = allowed(shard.id());
         LeaseTiming wanted = wanted(shard, session, logged);
         LeaseTiming length = wanted.leaseMillis() < allowed.leaseMillis() ? wanted : allowed;
-        Optional<AgentNote> said = context.news().noteOf(shard.primary(), context.now());
+        Optional<AgentNote> said = context.news().noteOf(shard.primary());
         if (length.leaseMillis() >= logged.leaseMillis()
                 || said.filter(note -> note.leaseMillis() <= length.leaseMillis())
                         .isEmpty()) {
@@ -113,10 +113,7 @@ final class LeaseLengths {
 
     /** What the processor limit of the primary's agent calls for, before any renewal is late. */
     private long neededMillis(Shard shard) {
-        return context.news()
-                .noteOf(shard.primary(), context.now())
-                .map(this::neededMillis)
-                .orElse(0L);
+        return context.news().noteOf(shard.primary()).map(this::neededMillis).orElse(0L);
     }
 
     long neededMillis(AgentNote note) {

@@ -121,9 +121,9 @@ public final class Leases {
     }
 
     /** An agent has reported its CPU limit, and perhaps a fence that has ended. */
-    public void heard(AgentNote note) {
+    public void heard(AgentNote note, boolean changed) {
         fences.onNote(note);
-        if (note.leaseMillis() < lengths.neededMillis(note)) {
+        if (changed && note.leaseMillis() < lengths.neededMillis(note)) {
             context.state()
                     .nodeOfAgent(note.agent())
                     .flatMap(node -> context.state().map().shardOf(node.id()))

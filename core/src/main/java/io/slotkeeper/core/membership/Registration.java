@@ -18,6 +18,7 @@ import io.slotkeeper.core.protocol.OutsideReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.OutsideAddressChanged;
+import io.slotkeeper.core.record.RecordType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,15 @@ public final class Registration {
         }
     }
 
+    /** Dismisses an agent that is too old. It exits and leaves its node running; without leases it would fence the node instead. */
+    public void refuseOutdated(AgentIdentity agent) {
+        dismiss(
+                agent,
+                "AGENT_TOO_OLD",
+                "Agent '" + agent.name() + "' is older than release 0.2.0, which this coordinator does not support. "
+                        + "Upgrade the agent. For a rolling upgrade from 0.1.0, upgrade all coordinators and agents to 0.2.0 first.");
+    }
+
     public void heard(AgentReport report) {
         noteProblem(report);
         if (report.process() == ProcessState.UP
@@ -73,11 +83,12 @@ public final class Registration {
         }
     }
 
-    /** Of an agent whose node is known already; it says so again and again. */
+    /** Proposes a changed outside address, once the agent's node is registered. */
     public void heard(OutsideReport report) {
         Address known = context.state().map().outside().get(report.agent());
         if (context.leader()
                 && !report.address().equals(Optional.ofNullable(known))
+                && context.isReadable(RecordType.OUTSIDE_ADDRESS_CHANGED)
                 && context.state().nodeOfAgent(report.agent()).isPresent()) {
             context.propose(new OutsideAddressChanged(
                     report.agent(), report.address(), context.now().epochMillis()));

@@ -4,23 +4,22 @@ import java.util.Set;
 
 /** Names of addresses, for messages between agents and coordinators, and of Hazelcast member attributes. */
 public final class AddressNames {
-    /** Agents publish their reports here; every coordinator listens. Body: what a {@link ReportReader} reads. */
+    /** Agents send their heartbeats here; every coordinator listens. Body: what a {@link HeartbeatReader} reads. */
+    public static final String HEARTBEATS = "slotkeeper.internal.heartbeats";
+
+    // Release 0.2.0 sends each section of a heartbeat as a message of its own, to these addresses.
     public static final String REPORTS = "slotkeeper.internal.reports";
-    /** Agents tell here where clients outside reach their nodes. Body: {@link OutsideReport#encode()}. */
     public static final String OUTSIDE = "slotkeeper.internal.outside";
+    public static final String DATA = "slotkeeper.internal.data";
+    public static final String CONDITIONS = "slotkeeper.internal.conditions";
+    public static final String NOTES = "slotkeeper.internal.notes";
+    public static final String LOADS = "slotkeeper.internal.loads";
+
     /**
      * Coordinators tell each other of their topology ports here. Body: the coordinator's id, a host that others reach it at, and the
      * port.
      */
     public static final String TOPOLOGY = "slotkeeper.internal.topology";
-    /** Agents publish here what they know of their nodes' data. Body: {@link DataReport#encode()}. */
-    public static final String DATA = "slotkeeper.internal.data";
-    /** Agents publish there what clients would meet at their nodes. Body: {@link NodeCondition#encode()}. */
-    public static final String CONDITIONS = "slotkeeper.internal.conditions";
-    /** Agents send what they have to say beside their reports here. Body: {@link AgentNote#encode()}; no reply. */
-    public static final String NOTES = "slotkeeper.internal.notes";
-    /** Agents tell here what their nodes have to do. Body: {@link NodeLoad#encode()}. */
-    public static final String LOADS = "slotkeeper.internal.loads";
     /** The leader tells here, once a second, by how many milliseconds its control loop was late at most. Body: that number. */
     public static final String LEADER_DELAY = "slotkeeper.internal.leader-delay";
     /** Coordinators tell each other here where their HTTP interface listens. Body: as of {@link #TOPOLOGY}. */
@@ -41,7 +40,8 @@ public final class AddressNames {
 
     private static final String LEASES = "slotkeeper.internal.leases.";
     private static final String AGENT = "slotkeeper.internal.agent.";
-    private static final Set<String> TOLD_BY_AGENTS = Set.of(REPORTS, OUTSIDE, DATA, CONDITIONS, NOTES, LOADS);
+    private static final Set<String> TOLD_BY_AGENTS =
+            Set.of(HEARTBEATS, REPORTS, OUTSIDE, DATA, CONDITIONS, NOTES, LOADS);
 
     private AddressNames() {}
 
@@ -60,23 +60,17 @@ public final class AddressNames {
         return LEASES + name + "." + instance;
     }
 
-    /**
-     * What term a coordinator knows. Body: any; reply: a number in decimal digits, and, unless the body is empty, after a blank the level
-     * of records that it can read ({@link io.slotkeeper.core.record.RecordType#level()}). The first release tells no level.
-     */
+    /** The term that a coordinator knows. Body: not empty; reply: the term, a blank and its {@link FeatureLevel}, in decimal digits. */
     public static String term(String coordinator) {
         return "slotkeeper.internal.term." + coordinator;
     }
 
-    /** How many agents of the shards a coordinator hears. Body: any; reply: a number in decimal digits. The first release does not answer. */
+    /** How many agents of the shards a coordinator hears. Body: any; reply: a number in decimal digits. */
     public static String earshot(String coordinator) {
         return "slotkeeper.internal.earshot." + coordinator;
     }
 
-    /**
-     * Changes of the slot map that an agent is to publish on a channel of its node. Body: the frame as text; reply: empty. The first release
-     * does not listen there.
-     */
+    /** Changes of the slot map that an agent is to publish on a channel of its node. Body: the frame as text; reply: empty. */
     public static String frames(String agent) {
         return AGENT + agent + ".frames";
     }

@@ -7,8 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What an agent tells beside its reports, whose form the first release has settled. Sent once a second, and before the agent kills its
- * node. Later releases may add to its end; coordinators of the first one do not hear it.
+ * The {@link Heartbeat} section on the lease and the fence. Later releases may add to its end.
  *
  * @param agent stable name
  * @param instance the agent's process
@@ -35,18 +34,6 @@ public record AgentNote(
         Objects.requireNonNull(instance);
         Objects.requireNonNull(killedRun);
         Objects.requireNonNull(reason);
-    }
-
-    /** A note without a fence report. */
-    public AgentNote(
-            String agent,
-            String instance,
-            long leaseMillis,
-            String killedRun,
-            KillReason reason,
-            long obeyed,
-            long cpuLimitMillis) {
-        this(agent, instance, leaseMillis, killedRun, reason, obeyed, cpuLimitMillis, Optional.empty());
     }
 
     public byte[] encode() {
@@ -77,8 +64,8 @@ public record AgentNote(
                 in.getLong(),
                 in.getText(),
                 KillReason.of(in.getText()),
-                in.hasMore() ? in.getLong() : 0,
-                in.hasMore() ? in.getLong() : 0,
+                in.getLong(),
+                in.getLong(),
                 in.hasMore()
                         ? Optional.of(new FenceReport(in.getLong(), FenceReport.Cause.of(in.getText()), in.getLong()))
                         : Optional.empty());

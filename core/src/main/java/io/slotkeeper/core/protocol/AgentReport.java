@@ -5,8 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An agent's heartbeat: sent to all coordinators in the rhythm of {@code heartbeat.interval}, and at once when something
- * changed that a decision could hang on.
+ * The state of an agent and its node. It is the main section of a {@link Heartbeat}, and part of every {@link CommandReply}.
  *
  * @param identity who reports
  * @param sequence grows by one with every report of this agent process

@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What an agent tells of its node's data, beside its reports: once a second and when it changes. Coordinators of earlier releases do not
- * listen to it, and agents of earlier releases do not send it.
+ * The {@link Heartbeat} section on the node's replication history. The agent reads it once a second and when it changes.
  *
  * @param agent the agent's name
  * @param runId the node's process
@@ -104,6 +103,16 @@ public record DataReport(
     /** Whether it was told while the replica still received its primary's writes, which it does no more: they may have come since. */
     public boolean isOutdated(NodeView view) {
         return view.role() == NodeRole.REPLICA && view.synced() && !view.linkUp() && linkDownSeconds < 0;
+    }
+
+    /** Whether only time and writes have passed since the earlier report, so that this one can wait for the next periodic heartbeat. */
+    public boolean repeats(DataReport earlier) {
+        return runId.equals(earlier.runId)
+                && replicationId.equals(earlier.replicationId)
+                && linkDownSeconds < 0
+                && earlier.linkDownSeconds < 0
+                && untouched == earlier.untouched
+                && lineage.map(Lineage::newestElection).equals(earlier.lineage.map(Lineage::newestElection));
     }
 
     /** Names and values, so that later releases may add some. */

@@ -9,9 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an agent tells of its node beside its reports, every now and then: what clients would meet there, and what each node has for
- * itself. Reports hold what decisions are made on within milliseconds, and their form is fixed; this is a list of names and values, in
- * which a release passes over what it does not know.
+ * The {@link Heartbeat} section on write obstacles, users, functions and declarations. Readers ignore names that they do not know.
  *
  * @param agent stable name of the agent
  * @param instance which process of that agent speaks

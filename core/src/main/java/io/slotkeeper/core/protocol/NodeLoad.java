@@ -6,8 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node has to do, told by its agent every two seconds for people who watch. No decision hangs on it. A list of names and numbers, in
- * which a release passes over what it does not know; what is missing is unknown.
+ * The {@link Heartbeat} section on the node's load, measured every two seconds. No decision depends on it. Readers ignore unknown names.
  *
  * @param agent stable name of the agent
  * @param figures by name: the constants of this class

@@ -108,19 +108,21 @@ public record NodeView(
         return fenced || !clusterOk;
     }
 
-    /** Reports do not tell Valkey from the one release of Redis whose version it names. */
+    /** Whether the version implies the capability. A view cannot tell Valkey from Redis 7.2.4; {@link Heartbeat#capabilities} can. */
+    public boolean implies(Capability capability) {
+        return capability.isIn(ServerRelease.ofRedisVersion(serverVersion));
+    }
+
     public boolean mayBeValkey() {
-        return serverVersion.equals(VERSION_OF_VALKEY);
+        return implies(Capability.VALKEY_CLUSTER);
     }
 
-    /** From Redis 7.2 on, a node that forgets another has all do so, again and again for a minute. */
     public boolean spreadsBans() {
-        return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.0.");
+        return implies(Capability.SPREADS_BANS);
     }
 
-    /** From Redis 8 on, a node may count no key of a slot that it neither owns nor imports, though it has some. */
     public boolean mayHideKeys() {
-        return !serverVersion.startsWith("6.") && !serverVersion.startsWith("7.");
+        return implies(Capability.MAY_HIDE_KEYS);
     }
 
     /** Whether a takeover may delete keys of slots that the node does not own: Redis 8.4 does for those that its primary last moved by itself. */

@@ -5,8 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Where clients outside reach an agent's node. A message of its own, which coordinators of the first release do not hear, so that
- * they can read all others.
+ * The {@link Heartbeat} section with the address at which clients outside reach the node.
  *
  * @param agent stable name of the agent
  * @param address absent when that is the node's own address

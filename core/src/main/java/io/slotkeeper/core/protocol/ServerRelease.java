@@ -25,6 +25,17 @@ public record ServerRelease(boolean valkey, int major, int minor, int patch) {
                 Integer.parseInt(parts.group(4))));
     }
 
+    /** Infers the release from {@code redis_version} alone, which takes Redis 7.2.4 for Valkey. Any other text gives version 0.0.0. */
+    public static ServerRelease ofRedisVersion(String version) {
+        return parse((version.equals(NodeView.VERSION_OF_VALKEY) ? "Valkey " : "Redis ") + version)
+                .orElseGet(() -> new ServerRelease(false, 0, 0, 0));
+    }
+
+    public boolean isAtLeast(int otherMajor, int otherMinor, int otherPatch) {
+        return isNewerThan(otherMajor, otherMinor)
+                || (major == otherMajor && minor == otherMinor && patch >= otherPatch);
+    }
+
     /**
      * Whether a replica of that release may be unable to load a full sync from this one. The RDB format can change with each minor version. Valkey
      * reads the formats of Redis up to 7.2.

@@ -2,6 +2,7 @@ package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.FieldCodec;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
@@ -10,8 +11,8 @@ import java.util.stream.Collectors;
 /**
  * The kinds of records and their tags in the encoding. A tag is never used again.
  *
- * <p>During an upgrade coordinators of two releases share the log, and one that cannot read a record cannot go on. So each kind has the level
- * of the first release that reads it, and a leader proposes none before all coordinators have told that they read that level.
+ * <p>During an upgrade coordinators of two releases share the log, and one that cannot read a record cannot go on. So each kind has a
+ * {@link FeatureLevel}, and the leader proposes it only once the cluster has reached that level.
  */
 public enum RecordType {
     CLUSTER_INITIALIZED(1, ClusterInitialized.class),
@@ -24,7 +25,7 @@ public enum RecordType {
     DECISION_NOTED(8, DecisionNoted.class),
     PUBLISH_TIMED(9, PublishTimed.class),
     LEADER_PRESENT(10, LeaderPresent.class),
-    SIZE_CHANGED(11, SizeChanged.class, 1),
+    SIZE_CHANGED(11, SizeChanged.class, FeatureLevel.V0_2),
     OPERATION_STARTED(30, OperationStarted.class),
     OPERATION_CHANGED(31, OperationChanged.class),
     OPERATION_TUNED(32, OperationTuned.class),
@@ -37,10 +38,10 @@ public enum RecordType {
     WINDOW_COPYING(39, WindowCopying.class),
     OPERATION_REPLANNED(40, OperationReplanned.class),
     WINDOW_ENTRUSTED(41, WindowEntrusted.class),
-    WINDOW_SWITCHED(42, WindowSwitched.class, 1),
-    COPY_END_CHANGED(43, CopyEndChanged.class, 1),
+    WINDOW_SWITCHED(42, WindowSwitched.class, FeatureLevel.V0_2),
+    COPY_END_CHANGED(43, CopyEndChanged.class, FeatureLevel.V0_2),
     REPLICAS_REQUIRED(20, ReplicasRequired.class),
-    LEASE_CHANGED(29, LeaseChanged.class, 1),
+    LEASE_CHANGED(29, LeaseChanged.class, FeatureLevel.V0_2),
     MAINTENANCE_PAUSED(21, MaintenancePaused.class),
     PAUSE_COUNTED(22, PauseCounted.class),
     MAINTENANCE_ENDED(23, MaintenanceEnded.class),
@@ -50,17 +51,17 @@ public enum RecordType {
     SLOTS_TAKEN(27, SlotsTaken.class),
     SHARD_RECOVERED(28, ShardRecovered.class),
     CUSTODY_CHANGED(45, CustodyChanged.class),
-    ERA_BEGUN(49, EraBegun.class, 1),
+    ERA_BEGUN(49, EraBegun.class, FeatureLevel.V0_2),
     REPLICAS_ADMITTED(46, ReplicasAdmitted.class),
     NODE_DROPPED(47, NodeDropped.class),
     FOREIGN_CHANGE_ANSWERED(48, ForeignChangeAnswered.class),
-    OUTSIDE_ADDRESS_CHANGED(60, OutsideAddressChanged.class, 1),
-    DECLARATION_CHANGED(61, DeclarationChanged.class, 1);
+    OUTSIDE_ADDRESS_CHANGED(60, OutsideAddressChanged.class, FeatureLevel.V0_2),
+    DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2);
 
     /** The newest level that this release reads. */
-    public static final int NEWEST_LEVEL = 1;
+    public static final int NEWEST_LEVEL = FeatureLevel.LATEST;
     /** The newest level that the release before reads. */
-    public static final int LEVEL_BEFORE = 0;
+    public static final int LEVEL_BEFORE = FeatureLevel.ROLLBACK;
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));
@@ -70,7 +71,7 @@ public enum RecordType {
     private final int level;
 
     <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record) {
-        this(tag, record, 0);
+        this(tag, record, FeatureLevel.V0_1);
     }
 
     <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record, int level) {
@@ -83,7 +84,7 @@ public enum RecordType {
         return BY_CLASS.get(record.getClass());
     }
 
-    /** What a coordinator must be able to read before this may be proposed; 0 for what the first release wrote. */
+    /** The {@link FeatureLevel} that the cluster needs before this may be proposed. */
     public int level() {
         return level;
     }

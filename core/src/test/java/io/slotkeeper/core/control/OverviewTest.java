@@ -8,6 +8,8 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.Resumed;
@@ -54,7 +56,10 @@ class OverviewTest {
     }
 
     private void report(NodeView view, int agent, ProcessState process) {
-        loop.step(new ControlEvent.ReportReceived(Samples.report(agent, "i" + agent, ++sequence, process, view)), NOW);
+        loop.step(
+                new ControlEvent.HeartbeatReceived(Heartbeat.of(
+                        FeatureLevel.LATEST, Samples.report(agent, "i" + agent, ++sequence, process, view))),
+                NOW);
     }
 
     private static NodeView withoutMajority(NodeView view) {

@@ -11,6 +11,8 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -80,9 +82,11 @@ class PromisedSwitchoverTest {
 
     private void reportAll() {
         sequence++;
-        step(new ControlEvent.ReportReceived(report(1, Samples.primaryView(1))));
-        step(new ControlEvent.ReportReceived(report(2, Samples.replicaView(2, 1))));
-        step(new ControlEvent.ReportReceived(report(3, Samples.replicaView(3, 1))));
+        step(new ControlEvent.HeartbeatReceived(Heartbeat.of(FeatureLevel.LATEST, report(1, Samples.primaryView(1)))));
+        step(new ControlEvent.HeartbeatReceived(
+                Heartbeat.of(FeatureLevel.LATEST, report(2, Samples.replicaView(2, 1)))));
+        step(new ControlEvent.HeartbeatReceived(
+                Heartbeat.of(FeatureLevel.LATEST, report(3, Samples.replicaView(3, 1)))));
     }
 
     private AgentReport report(int number, NodeView view) {

@@ -8,6 +8,8 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.LeaderPresent;
@@ -28,7 +30,8 @@ class StandbyTest {
         step(new ControlEvent.StateReplaced(Samples.formed()));
         for (int agent = 1; agent <= 6; agent++) {
             var view = agent == 1 || agent == 4 ? Samples.primaryView(agent) : Samples.replicaView(agent, 1);
-            step(new ControlEvent.ReportReceived(Samples.report(agent, "i" + agent, 1, ProcessState.UP, view)));
+            step(new ControlEvent.HeartbeatReceived(
+                    Heartbeat.of(FeatureLevel.LATEST, Samples.report(agent, "i" + agent, 1, ProcessState.UP, view))));
         }
     }
 

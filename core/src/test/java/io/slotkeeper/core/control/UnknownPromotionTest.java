@@ -8,6 +8,8 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -54,7 +56,8 @@ class UnknownPromotionTest {
     }
 
     private static ControlEvent report(int number, long sequence, NodeView view) {
-        return new ControlEvent.ReportReceived(Samples.report(number, "i", sequence, ProcessState.UP, view));
+        return new ControlEvent.HeartbeatReceived(
+                Heartbeat.of(FeatureLevel.LATEST, Samples.report(number, "i", sequence, ProcessState.UP, view)));
     }
 
     private static Moment at(long millis) {

@@ -10,9 +10,12 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.OutsideAddressChanged;
-import io.slotkeeper.core.record.RecordType;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,8 +27,21 @@ class OutsideReportsTest {
 
     private final ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
 
+    private long sequence;
+
     private List<OutsideAddressChanged> proposedAfter(String agent, Optional<Address> address) {
-        return loop.step(new ControlEvent.OutsideTold(new OutsideReport(agent, address)), NOW).stream()
+        AgentReport report =
+                Samples.report(Integer.parseInt(agent.substring(1)), "i1", ++sequence, ProcessState.UNKNOWN, null);
+        Heartbeat heartbeat = new Heartbeat(
+                FeatureLevel.LATEST,
+                report,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new OutsideReport(agent, address)),
+                Optional.empty(),
+                Optional.empty());
+        return loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW).stream()
                 .filter(Effect.Propose.class::isInstance)
                 .map(effect -> ((Effect.Propose) effect).record())
                 .filter(OutsideAddressChanged.class::isInstance)
@@ -35,7 +51,7 @@ class OutsideReportsTest {
 
     private void lead() {
         loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), NOW);
-        loop.step(new ControlEvent.LeadershipConfirmed(0, RecordType.NEWEST_LEVEL), NOW);
+        loop.step(new ControlEvent.LeadershipConfirmed(0, FeatureLevel.LATEST), NOW);
     }
 
     @Test
@@ -54,7 +70,7 @@ class OutsideReportsTest {
     }
 
     @Test
-    void nothingIsProposedThatACoordinatorOfTheFirstReleaseCannotRead() {
+    void nothingIsProposedAboveTheFeatureLevel() {
         loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), NOW);
         loop.step(new ControlEvent.LeadershipConfirmed(0, 0), NOW);
         assertThat(proposedAfter("a1", OUTSIDE)).isEmpty();

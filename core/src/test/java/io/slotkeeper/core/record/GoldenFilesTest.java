@@ -26,6 +26,8 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveLimits;
@@ -34,6 +36,7 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.OutsideReport;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.SampleHeartbeats;
 import io.slotkeeper.core.protocol.SlotMark;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
@@ -242,6 +245,11 @@ class GoldenFilesTest {
                         new OutsideReport("a1", Optional.of(new Address("redis.example", 31_000))),
                         v -> ((OutsideReport) v).encode(),
                         OutsideReport::decode),
+                new Golden(
+                        "Heartbeat",
+                        SampleHeartbeats.full("i1", 9, 60),
+                        v -> ((Heartbeat) v).encode(),
+                        bytes -> new HeartbeatReader().read(bytes)),
                 new Golden("AgentReport", report, v -> ((AgentReport) v).encode(), AgentReport::decode),
                 new Golden(
                         "BriefReport",
@@ -254,6 +262,11 @@ class GoldenFilesTest {
                         v -> ((CommandReply) v).encode(),
                         CommandReply::decode));
         return Stream.of(records, commands, others).flatMap(Function.identity());
+    }
+
+    /** A tagged message may end after any section. */
+    static Stream<Golden> positional() {
+        return all().filter(golden -> !(golden.value() instanceof Heartbeat));
     }
 
     @ParameterizedTest
@@ -274,7 +287,7 @@ class GoldenFilesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("positional")
     void truncatedAndProlongedBytesAreRefused(Golden golden) {
         byte[] whole = golden.encode().apply(golden.value());
         for (int length = 0; length < whole.length; length++) {

@@ -4,10 +4,14 @@ import io.slotkeeper.core.detect.ReportRhythm;
 import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.EndorseRequest;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
 import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
@@ -38,6 +42,8 @@ public final class FakeAgent {
     private AgentIdentity identity;
     private NodeProblem problem = NodeProblem.NONE;
     private Optional<NodeView> lastView = Optional.empty();
+    private Optional<DataReport> sentData = Optional.empty();
+    private Optional<NodeCondition> condition = Optional.empty();
     private long sequence;
     private ReportRhythm reports = new ReportRhythm(HEARTBEAT_MILLIS);
     private long dueNanos;
@@ -158,6 +164,7 @@ public final class FakeAgent {
         reports = new ReportRhythm(HEARTBEAT_MILLIS);
         dueNanos = clockNanos();
         lastView = Optional.empty();
+        condition = Optional.empty();
         guard.stop();
         guard = new FakeGuard(cluster, this);
         data = new FakeDataWatch(cluster, this);
@@ -182,6 +189,34 @@ public final class FakeAgent {
         // Half a beat of tolerance: a clock may run slower than the rhythm that asks.
         dueNanos = now + reports.millis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
         return true;
+    }
+
+    /** A real agent reads the data after the view, so a heartbeat carries the data of the previous look. */
+    Heartbeat heartbeat() {
+        sentData = data.memory().newest();
+        AgentReport report = report();
+        return new Heartbeat(
+                FeatureLevel.LATEST,
+                report,
+                Optional.of(guard.note()),
+                cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
+                condition,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Whether the agent has read data that must not wait for the next periodic heartbeat. */
+    boolean hasDataNews() {
+        return !data.memory().newest().equals(sentData)
+                && sentData.filter(data.memory().newest().orElseThrow()::repeats)
+                        .isEmpty();
+    }
+
+    /** All heartbeats carry this condition from now on. The leader receives one at once. */
+    public void reportCondition(NodeCondition next) {
+        condition = Optional.of(next);
+        cluster.leader().heard(heartbeat());
     }
 
     AgentReport report() {

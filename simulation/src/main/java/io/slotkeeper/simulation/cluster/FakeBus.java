@@ -2,11 +2,9 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.Order;
@@ -31,44 +29,20 @@ public final class FakeBus {
     /** An agent tells all coordinators how its node is. */
     public void report(FakeAgent agent) {
         agent.process().run(() -> {
-            AgentReport report = cluster.codec().coded(agent.report());
+            Heartbeat heartbeat = cluster.codec().coded(agent.heartbeat());
             for (FakeCoordinator coordinator : cluster.coordinators()) {
                 int life = coordinator.process().life();
                 cluster.network().send(agent.name(), coordinator.name(), () -> {
                     // Connections end with the process: the next one gets nothing that was under way.
                     if (coordinator.process().life() == life) {
-                        coordinator.heard(report);
+                        coordinator.heard(heartbeat);
                     }
                 });
             }
+            if (agent.hasDataNews()) {
+                report(agent);
+            }
         });
-    }
-
-    /** An agent tells all coordinators what does not stand in its reports. */
-    void note(FakeAgent agent, AgentNote note) {
-        for (FakeCoordinator coordinator : cluster.coordinators()) {
-            cluster.network()
-                    .send(
-                            agent.name(),
-                            coordinator.name(),
-                            () -> coordinator.step(new ControlEvent.NoteReceived(
-                                    cluster.codec().coded(note))));
-        }
-    }
-
-    /** An agent tells all coordinators of its node's data. */
-    void tell(FakeAgent agent, DataReport report) {
-        if (cluster.has(Flaw.DATA_NOT_TOLD)) {
-            return;
-        }
-        for (FakeCoordinator coordinator : cluster.coordinators()) {
-            cluster.network()
-                    .send(
-                            agent.name(),
-                            coordinator.name(),
-                            () -> coordinator.step(
-                                    new ControlEvent.DataTold(cluster.codec().coded(report))));
-        }
     }
 
     void grant(FakeCoordinator sender, Effect.Grant effect) {

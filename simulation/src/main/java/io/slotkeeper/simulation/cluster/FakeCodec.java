@@ -1,19 +1,15 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.EndorseRequest;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseGrant;
-import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.core.record.RecordCodec;
 import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Sends everything through its encoding, as between real processes, or hands it over as it is: encoding costs more than all the
@@ -21,32 +17,22 @@ import java.util.Optional;
  */
 final class FakeCodec {
     private final boolean encodes;
-    private final Map<String, AgentReport> lastReports = new HashMap<>();
-    private final Map<String, ReportReader> readers = new HashMap<>();
+    private final Map<String, Heartbeat> previous = new HashMap<>();
+    private final Map<String, HeartbeatReader> readers = new HashMap<>();
 
     FakeCodec(boolean encodes) {
         this.encodes = encodes;
     }
 
-    /** Briefly where that says the same, as an agent sends it. */
-    AgentReport coded(AgentReport report) {
+    /** Encodes only the changes, as an agent does. */
+    Heartbeat coded(Heartbeat heartbeat) {
         if (!encodes) {
-            return report;
+            return heartbeat;
         }
-        String agent = report.identity().name();
-        byte[] message = Optional.ofNullable(lastReports.put(agent, report))
-                .flatMap(before -> BriefReport.of(report, before))
-                .map(BriefReport::encode)
-                .orElseGet(report::encode);
-        return readers.computeIfAbsent(agent, first -> new ReportReader()).read(message);
-    }
-
-    DataReport coded(DataReport report) {
-        return encodes ? DataReport.decode(report.encode()) : report;
-    }
-
-    AgentNote coded(AgentNote note) {
-        return encodes ? AgentNote.decode(note.encode()) : note;
+        String agent = heartbeat.report().identity().commandAddress();
+        Heartbeat before = previous.put(agent, heartbeat);
+        byte[] message = before == null ? heartbeat.encode() : heartbeat.encodeAfter(before);
+        return readers.computeIfAbsent(agent, first -> new HeartbeatReader()).read(message);
     }
 
     GuardedOrder coded(GuardedOrder command) {

@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ElectionKind;
@@ -137,11 +138,10 @@ public final class FakeCoordinator implements Effect.Handler {
                 .findFirst();
     }
 
-    void heard(AgentReport report) {
+    void heard(Heartbeat heartbeat) {
         process.run(() -> {
-            if (!isDeafTo(report)) {
-
-                step(new ControlEvent.ReportReceived(report));
+            if (!isDeafTo(heartbeat.report())) {
+                step(new ControlEvent.HeartbeatReceived(heartbeat));
             }
         });
     }

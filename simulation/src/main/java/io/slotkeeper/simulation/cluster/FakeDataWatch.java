@@ -10,7 +10,7 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.Optional;
 
-/** The part of an agent that asks its node for the lineage of its data, tells the coordinators, and notes it in the data of a primary. */
+/** The part of an agent that asks its node for the lineage of its data, and notes it in the data of a primary. */
 final class FakeDataWatch {
     private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -43,7 +43,7 @@ final class FakeDataWatch {
         askedNanos = now;
         FakeNode node = agent.node();
         boolean keepsNotes = cluster.redis().keepsNotes();
-        if (tell(view, keepsNotes ? Optional.of(node.lineage) : Optional.empty())) {
+        if (read(view, keepsNotes ? Optional.of(node.lineage) : Optional.empty())) {
             noted = null;
         }
         if (keepsNotes
@@ -53,11 +53,11 @@ final class FakeDataWatch {
             node.lineage = memory.next(view.replicationId(), view.offset());
             noted = node.data;
             cluster.redis().note(node, LineageNote.bytes(node.lineage));
-            tell(view, Optional.of(node.lineage));
+            read(view, Optional.of(node.lineage));
         }
     }
 
-    private boolean tell(NodeView view, Optional<Lineage> lineage) {
+    private boolean read(NodeView view, Optional<Lineage> lineage) {
         long now = cluster.nanos();
         long down = agent.node().linkDownNanos(now);
         DataReport report = new DataReport(
@@ -72,7 +72,7 @@ final class FakeDataWatch {
         boolean another = memory.newest()
                 .filter(before -> !before.runId().equals(view.runId()))
                 .isPresent();
-        cluster.bus().tell(agent, memory.told(report, view.offset()));
+        memory.told(report, view.offset());
         return another;
     }
 }

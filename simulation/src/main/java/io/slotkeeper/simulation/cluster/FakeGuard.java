@@ -36,6 +36,7 @@ final class FakeGuard {
     private boolean stopped;
     private long releasedNanos = Long.MIN_VALUE;
     private long wishes;
+    private long reportedCpuLimit;
     private List<NodeId> digested = List.of();
     private long digest = ViewDigest.ofNodes(List.of());
 
@@ -163,27 +164,30 @@ final class FakeGuard {
             step(new LeaseEvent.Examined(examine.runId(), waited));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             killed = Optional.of(kill);
-            tell();
             cluster.redis().crash(node);
         } else if (effect instanceof LeaseEffect.WakeAt wake) {
             wakeAt(wake.nanos());
         }
     }
 
-    /** Says what does not stand in the agent's reports. */
+    /** Sends a heartbeat at once if the CPU limit has changed. */
     void tell() {
-        cluster.bus()
-                .note(
-                        agent,
-                        new AgentNote(
-                                agent.name(),
-                                agent.identity().instance(),
-                                keeper.leaseMillis(),
-                                killed.map(LeaseEffect.Kill::runId).orElse(""),
-                                killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
-                                agent.obeyed(),
-                                agent.process().cpuLimitMillis(),
-                                fences.takeForNote()));
+        if (reportedCpuLimit != agent.process().cpuLimitMillis()) {
+            cluster.bus().report(agent);
+        }
+    }
+
+    AgentNote note() {
+        reportedCpuLimit = agent.process().cpuLimitMillis();
+        return new AgentNote(
+                agent.name(),
+                agent.identity().instance(),
+                keeper.leaseMillis(),
+                killed.map(LeaseEffect.Kill::runId).orElse(""),
+                killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
+                agent.obeyed(),
+                reportedCpuLimit,
+                fences.takeForNote());
     }
 
     private void wakeAt(long nanos) {

@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
@@ -128,7 +127,7 @@ class DeclarationChecksScenarioTest {
     private void report(FakeAgent agent, long revision, Map<String, String> changed) {
         NodeCondition condition = NodeCondition.of(
                 agent.name(), agent.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty());
-        cluster.leader().step(new ControlEvent.ConditionReceived(condition.withDeclared(revision, "", changed)));
+        agent.reportCondition(condition.withDeclared(revision, "", changed));
     }
 
     private MaintenanceResult set(String name, String value) {

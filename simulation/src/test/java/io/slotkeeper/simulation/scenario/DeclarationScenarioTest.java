@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
@@ -46,8 +45,7 @@ class DeclarationScenarioTest {
     }
 
     private void tell(FakeAgent agent, long revision, Map<String, String> changed) {
-        cluster.leader()
-                .step(new ControlEvent.ConditionReceived(condition(agent).withDeclared(revision, "", changed)));
+        agent.reportCondition(condition(agent).withDeclared(revision, "", changed));
     }
 
     private MaintenanceResult ask(MaintenanceRequest request) {
@@ -93,8 +91,8 @@ class DeclarationScenarioTest {
                 .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
         FakeAgent primary = adopting.primaryOf("s1");
         FakeAgent replica = adopting.replicasOf("s1").get(0);
-        Stream.of(primary, replica).forEach(agent -> adopting.leader()
-                .step(new ControlEvent.ConditionReceived(condition(agent).withDeclared(0, "", Map.of()))));
+        Stream.of(primary, replica)
+                .forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));
         for (MaintenanceRequest request :
                 List.of(CLIENTS, new MaintenanceRequest.Declare("user:app", Optional.of("~* +@all"), false))) {
             long id = adopting.request(request);
@@ -102,9 +100,8 @@ class DeclarationScenarioTest {
                     .isTrue();
         }
         adopting.run(5000);
-        adopting.leader()
-                .step(new ControlEvent.ConditionReceived(condition(replica)
-                        .withDeclared(2, "", Map.of("setting:maxclients", "4000", "user:app", "on ~app:* +get"))));
+        replica.reportCondition(condition(replica)
+                .withDeclared(2, "", Map.of("setting:maxclients", "4000", "user:app", "on ~app:* +get")));
         adopting.run(5000);
         Declared declared = adopting.log().state().maintenance().declared();
         assertThat(declared.value("setting:maxclients")).contains("4000");
@@ -142,7 +139,7 @@ class DeclarationScenarioTest {
     void anAgentOfTheFirstReleaseIsNotAsked() {
         tell(cluster.primaryOf("s1"), 0, Map.of());
         refusedForAnEarlierRelease();
-        agents().forEach(agent -> cluster.leader().step(new ControlEvent.ConditionReceived(condition(agent))));
+        agents().forEach(agent -> agent.reportCondition(condition(agent)));
         refusedForAnEarlierRelease();
         assertThat(cluster.sent(Order.Declare.class)).isEmpty();
     }
@@ -191,8 +188,7 @@ class DeclarationScenarioTest {
         for (FakeAgent agent : running.agents()) {
             agent.node().belongings =
                     new Belongings(new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
-            running.leader()
-                    .step(new ControlEvent.ConditionReceived(condition(agent).withDeclared(0, "", Map.of())));
+            agent.reportCondition(condition(agent).withDeclared(0, "", Map.of()));
         }
         long id = running.wish(CustodyWish.ADOPT, false);
 
@@ -214,8 +210,7 @@ class DeclarationScenarioTest {
         running.wish(CustodyWish.ADOPT, false);
         running.run(8000);
         assertThat(declaredIn(running)).isEqualTo(Declared.NONE);
-        running.agents().forEach(agent -> running.leader()
-                .step(new ControlEvent.ConditionReceived(condition(agent).withDeclared(0, "", Map.of()))));
+        running.agents().forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 10_000))
                 .isTrue();
     }

@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.protocol.BootGuard;
@@ -61,14 +60,12 @@ class ServerConditionScenarioTest {
     void anUnfinishedImportIsAWarning() {
         NodeCondition plain = NodeCondition.of(
                 primary.name(), primary.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty());
-        cluster.leader()
-                .step(new ControlEvent.ConditionReceived(
-                        plain.withImport(Optional.of(new UnfinishedImport("redis://old:6379", false)))));
+        primary.reportCondition(plain.withImport(Optional.of(new UnfinishedImport("redis://old:6379", false))));
 
         assertThat(overview().warnings()).extracting(ShardStatus.Finding::code).containsExactly("IMPORT_INCOMPLETE");
         assertThat(overview().text()).contains("redis://old:6379", "--resume");
 
-        cluster.leader().step(new ControlEvent.ConditionReceived(plain));
+        primary.reportCondition(plain);
         assertThat(overview().warnings()).isEmpty();
     }
 
@@ -91,7 +88,7 @@ class ServerConditionScenarioTest {
         NodeCondition condition = NodeCondition.of(
                         agent.name(), agent.identity().instance(), obstacle, Optional.empty(), Optional.empty())
                 .withProcess(release, guard);
-        cluster.leader().step(new ControlEvent.ConditionReceived(condition));
+        agent.reportCondition(condition);
     }
 
     private ClusterOverview overview() {

@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.WriteObstacle;
@@ -25,7 +24,7 @@ class WriteReliefScenarioTest {
     void aReplicaTakesOverWithoutLossAndKeepsTheShard(WriteObstacle obstacle) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        tell(cluster, old, Optional.of(obstacle));
+        tell(old, Optional.of(obstacle));
         assertThat(cluster.isReady()).isFalse();
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old), 4000))
                 .isTrue();
@@ -36,12 +35,12 @@ class WriteReliefScenarioTest {
                 .extracting(HistoryEntry::code)
                 .containsSubsequence("PRIMARY_REFUSES_WRITES", "PRIMARY_REFUSES_WRITES", "RECOVERED");
 
-        tell(cluster, cluster.primaryOf("s1"), Optional.of(obstacle));
+        tell(cluster.primaryOf("s1"), Optional.of(obstacle));
         cluster.run(60_000);
         assertThat(cluster.primaryOf("s1")).as("the other one is no better").isNotEqualTo(old);
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains(obstacle.text(), obstacle.remedy());
 
-        tell(cluster, old, Optional.empty());
+        tell(old, Optional.empty());
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1").equals(old), 60_000))
                 .isTrue();
     }
@@ -49,7 +48,7 @@ class WriteReliefScenarioTest {
     @Test
     void nobodyTakesOverWhoseMemoryIsAsFull() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        tell(cluster, cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
+        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
         cluster.run(30_000);
         assertThat(cluster.sent(Order.PauseWrites.class)).isEmpty();
         assertThat(cluster.isReady()).isFalse();
@@ -59,14 +58,14 @@ class WriteReliefScenarioTest {
     void aPauseIsKept() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
-        tell(cluster, cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
+        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
         cluster.run(30_000);
         assertThat(cluster.sent(Order.PauseWrites.class)).isEmpty();
     }
 
-    private static void tell(StagedCluster cluster, FakeAgent agent, Optional<WriteObstacle> obstacle) {
+    private static void tell(FakeAgent agent, Optional<WriteObstacle> obstacle) {
         NodeCondition condition = NodeCondition.of(
                 agent.name(), agent.identity().instance(), obstacle, Optional.empty(), Optional.empty());
-        cluster.leader().step(new ControlEvent.ConditionReceived(condition));
+        agent.reportCondition(condition);
     }
 }

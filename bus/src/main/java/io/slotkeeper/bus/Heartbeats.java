@@ -1,0 +1,56 @@
+package io.slotkeeper.bus;
+
+import io.slotkeeper.bus.legacy.LegacyReceiver;
+import io.slotkeeper.bus.legacy.LegacySender;
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.HeartbeatReader;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries the {@link Heartbeat}s of agents to all coordinators, in the protocol that each of them speaks. A sender is for one thread. */
+public final class Heartbeats {
+    private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+
+    private final Series series;
+    private final LegacySender legacy;
+    private Optional<Heartbeat> previous = Optional.empty();
+
+    /** Creates the sender of one agent. */
+    public Heartbeats(Lines lines) {
+        this.series = lines.series(AddressNames.HEARTBEATS);
+        this.legacy = new LegacySender(lines);
+    }
+
+    public void send(Heartbeat heartbeat) {
+        previous.ifPresentOrElse(
+                before -> series.repeat(heartbeat.encodeAfter(before), heartbeat::encode),
+                () -> series.send(heartbeat.encode()));
+        legacy.send(heartbeat, previous);
+        previous = Optional.of(heartbeat);
+    }
+
+    /** Receives the heartbeats of all agents on the caller's context. Malformed messages are logged and dropped. */
+    public static void listen(Lines lines, Consumer<Heartbeat> listener) {
+        lines.hearSeries(AddressNames.HEARTBEATS, () -> {
+            HeartbeatReader reader = new HeartbeatReader();
+            return lenient(message -> listener.accept(reader.read(message)));
+        });
+        LegacyReceiver.listen(lines, listener, Heartbeats::lenient);
+    }
+
+    private static Consumer<byte[]> lenient(Consumer<byte[]> listener) {
+        return message -> {
+            try {
+                listener.accept(message);
+            } catch (MalformedEncodingException e) {
+                LOG.warn("Ignored a malformed heartbeat: {}", e.getMessage());
+            }
+        };
+    }
+}

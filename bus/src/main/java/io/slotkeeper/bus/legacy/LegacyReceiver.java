@@ -1,0 +1,88 @@
+package io.slotkeeper.bus.legacy;
+
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ReportReader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Turns each report of a 0.2.0 agent into a heartbeat, with the sections that the agent has sent before it. Runs on one context. */
+public final class LegacyReceiver {
+    private final Map<String, String> instances = new HashMap<>();
+    private final Map<String, AgentNote> notes = new HashMap<>();
+    private final Map<String, DataReport> data = new HashMap<>();
+    private final Map<String, NodeCondition> conditions = new HashMap<>();
+    private final Map<String, OutsideReport> outside = new HashMap<>();
+    private final Map<String, NodeLoad> loads = new HashMap<>();
+
+    private LegacyReceiver() {}
+
+    /**
+     * Starts listening.
+     *
+     * @param lenient wraps a listener so that it survives malformed messages
+     */
+    public static void listen(Lines lines, Consumer<Heartbeat> listener, UnaryOperator<Consumer<byte[]>> lenient) {
+        LegacyReceiver receiver = new LegacyReceiver();
+        lines.hear(AddressNames.NOTES, lenient.apply(store(receiver.notes, AgentNote::decode, AgentNote::agent)));
+        lines.hear(AddressNames.DATA, lenient.apply(store(receiver.data, DataReport::decode, DataReport::agent)));
+        lines.hear(
+                AddressNames.CONDITIONS,
+                lenient.apply(store(receiver.conditions, NodeCondition::decode, NodeCondition::agent)));
+        lines.hear(
+                AddressNames.OUTSIDE,
+                lenient.apply(store(receiver.outside, OutsideReport::decode, OutsideReport::agent)));
+        lines.hear(AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
+        lines.hearSeries(AddressNames.REPORTS, () -> {
+            ReportReader reader = new ReportReader();
+            return lenient.apply(message -> listener.accept(receiver.assemble(reader.read(message))));
+        });
+        // Agents of 0.2.0 send every report as part of a series. Only older agents send single messages.
+        lines.hear(
+                AddressNames.REPORTS,
+                lenient.apply(
+                        message -> listener.accept(Heartbeat.of(FeatureLevel.V0_1, AgentReport.decode(message)))));
+    }
+
+    private static <T> Consumer<byte[]> store(
+            Map<String, T> sections, Function<byte[], T> decoder, Function<T, String> agent) {
+        return message -> {
+            T section = decoder.apply(message);
+            sections.put(agent.apply(section), section);
+        };
+    }
+
+    private Heartbeat assemble(AgentReport report) {
+        String agent = report.identity().name();
+        String instance = report.identity().instance();
+        String previous = instances.put(agent, instance);
+        if (previous != null && !previous.equals(instance)) {
+            // These two do not name their process, and may be from long ago.
+            data.remove(agent);
+            outside.remove(agent);
+        }
+        return new Heartbeat(
+                FeatureLevel.V0_2,
+                report,
+                Optional.ofNullable(notes.get(agent))
+                        .filter(note -> note.instance().equals(instance)),
+                Optional.ofNullable(data.get(agent)),
+                Optional.ofNullable(conditions.get(agent))
+                        .filter(condition -> condition.instance().equals(instance)),
+                Optional.ofNullable(outside.get(agent)),
+                Optional.ofNullable(loads.remove(agent)),
+                Optional.empty());
+    }
+}

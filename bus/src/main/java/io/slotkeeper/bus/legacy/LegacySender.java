@@ -1,0 +1,82 @@
+package io.slotkeeper.bus.legacy;
+
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.BriefReport;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.OutsideReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Sends the sections of a heartbeat as separate messages to the coordinators that do not accept heartbeats. For one thread. */
+public final class LegacySender {
+    /** A leader of 0.2.0 lets notes expire and proposes an outside address only when it receives one, so sections are repeated. */
+    private static final long REPEAT_NANOS = 900_000_000L;
+
+    /** A condition can be large. */
+    private static final long REPEAT_CONDITION_NANOS = 5_000_000_000L;
+
+    private final Lines lines;
+    private final Series reports;
+    private final List<Section<?>> sections;
+
+    public LegacySender(Lines lines) {
+        this.lines = lines;
+        this.reports = series(AddressNames.REPORTS);
+        this.sections = List.of(
+                new Section<>(AddressNames.NOTES, Heartbeat::note, AgentNote::encode, REPEAT_NANOS),
+                new Section<>(AddressNames.DATA, Heartbeat::data, DataReport::encode, Long.MAX_VALUE),
+                new Section<>(
+                        AddressNames.CONDITIONS, Heartbeat::condition, NodeCondition::encode, REPEAT_CONDITION_NANOS),
+                new Section<>(AddressNames.OUTSIDE, Heartbeat::outside, OutsideReport::encode, REPEAT_NANOS),
+                new Section<>(AddressNames.LOADS, Heartbeat::load, NodeLoad::encode, 0));
+    }
+
+    private Series series(String address) {
+        return lines.series(address).unlessServed(AddressNames.HEARTBEATS);
+    }
+
+    /** Sends the report last: the leader decides when it arrives, and needs the other sections by then. */
+    public void send(Heartbeat heartbeat, Optional<Heartbeat> previous) {
+        sections.forEach(section -> section.send(heartbeat));
+        AgentReport report = heartbeat.report();
+        previous.flatMap(before -> BriefReport.of(report, before.report()))
+                .ifPresentOrElse(
+                        brief -> reports.repeat(brief.encode(), report::encode), () -> reports.send(report.encode()));
+    }
+
+    private final class Section<T> {
+        private final Series series;
+        private final Function<Heartbeat, Optional<T>> value;
+        private final Function<T, byte[]> encoder;
+        private final long repeatNanos;
+        private Optional<T> sent = Optional.empty();
+        private long sentNanos;
+
+        Section(String address, Function<Heartbeat, Optional<T>> value, Function<T, byte[]> encoder, long repeatNanos) {
+            this.series = series(address);
+            this.value = value;
+            this.encoder = encoder;
+            this.repeatNanos = repeatNanos;
+            // A coordinator that has just connected needs the section with the next report.
+            lines.watch(address, () -> sent = Optional.empty());
+        }
+
+        void send(Heartbeat heartbeat) {
+            Optional<T> current = value.apply(heartbeat);
+            long now = heartbeat.report().sentNanos();
+            if (current.isPresent() && (!current.equals(sent) || now - sentNanos >= repeatNanos)) {
+                sent = current;
+                sentNanos = now;
+                series.send(encoder.apply(current.get()));
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.slotkeeper.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.KillReason;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Agents and coordinators of this release and of earlier ones, over real connections. */
+class HeartbeatsTest {
+    private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
+    private static final AgentNote NOTE = new AgentNote("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
+    private static final DataReport DATA = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "");
+    private static final NodeCondition CONDITION =
+            NodeCondition.of("a1", "i1", Optional.empty(), Optional.empty(), Optional.empty());
+    private static final OutsideReport OUTSIDE = new OutsideReport("a1", Optional.empty());
+    private static final NodeLoad LOAD = new NodeLoad("a1", Map.of(NodeLoad.CLIENTS, 1L));
+
+    private final Vertx vertx = Vertx.vertx();
+    private final List<SocketAddress> coordinators = new CopyOnWriteArrayList<>();
+    private final List<Heartbeat> received = new CopyOnWriteArrayList<>();
+    private long sequence;
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    @Test
+    void eachCoordinatorGetsTheProtocolOfItsRelease() {
+        Heartbeats.listen(coordinator(), received::add);
+        Lines old = coordinator();
+        List<Object> messages = new CopyOnWriteArrayList<>();
+        old.hear(AddressNames.NOTES, message -> messages.add(AgentNote.decode(message)));
+        old.hear(AddressNames.DATA, message -> messages.add(DataReport.decode(message)));
+        old.hear(AddressNames.CONDITIONS, message -> messages.add(NodeCondition.decode(message)));
+        old.hear(AddressNames.OUTSIDE, message -> messages.add(OutsideReport.decode(message)));
+        old.hear(AddressNames.LOADS, message -> messages.add(NodeLoad.decode(message)));
+        old.hear(
+                AddressNames.REPORTS,
+                message -> messages.add(AgentReport.decode(message).identity()));
+        Heartbeats sender = new Heartbeats(agent());
+
+        repeat(
+                () -> sender.send(next()),
+                () -> !received.isEmpty()
+                        && messages.containsAll(List.of(NOTE, DATA, CONDITION, OUTSIDE, LOAD, AGENT)));
+        // While the connection opens, the agent may have seen the old addresses before the new one.
+        long connected = sequence;
+        repeat(
+                () -> sender.send(next()),
+                () -> received.get(received.size() - 1).report().sequence() > connected + 3);
+
+        assertThat(received)
+                .filteredOn(heartbeat -> heartbeat.report().sequence() > connected + 1)
+                .allMatch(heartbeat -> heartbeat.equals(heartbeat(FeatureLevel.LATEST, heartbeat.report())));
+    }
+
+    @Test
+    void theMessagesOfThePreviousReleaseBecomeHeartbeats() {
+        Heartbeats.listen(coordinator(), received::add);
+        Lines agent = agent();
+        Series reports = agent.series(AddressNames.REPORTS);
+
+        repeat(
+                () -> {
+                    agent.send(AddressNames.NOTES, NOTE.encode());
+                    agent.send(AddressNames.DATA, DATA.encode());
+                    agent.send(AddressNames.CONDITIONS, CONDITION.encode());
+                    agent.send(AddressNames.OUTSIDE, OUTSIDE.encode());
+                    agent.send(AddressNames.LOADS, LOAD.encode());
+                    reports.send(next().report().encode());
+                },
+                () -> received.stream().anyMatch(each -> each.equals(heartbeat(FeatureLevel.V0_2, each.report()))));
+
+        assertThat(received).allMatch(heartbeat -> heartbeat.level() == FeatureLevel.V0_2);
+    }
+
+    @Test
+    void anAgentOfTheFirstReleaseIsRecognised() {
+        Heartbeats.listen(coordinator(), received::add);
+        Lines agent = agent();
+
+        repeat(() -> agent.send(AddressNames.REPORTS, next().report().encode()), () -> received.stream()
+                .anyMatch(heartbeat -> heartbeat.level() == FeatureLevel.V0_1));
+    }
+
+    private static void repeat(Runnable action, BooleanSupplier done) {
+        Awaitility.await()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> {
+                    action.run();
+                    return done.getAsBoolean();
+                });
+    }
+
+    private Heartbeat next() {
+        return heartbeat(
+                FeatureLevel.LATEST,
+                new AgentReport(
+                        AGENT,
+                        ++sequence,
+                        System.nanoTime(),
+                        ProcessState.UNKNOWN,
+                        0,
+                        0,
+                        NodeProblem.NONE,
+                        Guarding.NONE,
+                        Optional.empty()));
+    }
+
+    private static Heartbeat heartbeat(int level, AgentReport report) {
+        return new Heartbeat(
+                level,
+                report,
+                Optional.of(NOTE),
+                Optional.of(DATA),
+                Optional.of(CONDITION),
+                Optional.of(OUTSIDE),
+                Optional.of(LOAD),
+                Optional.empty());
+    }
+
+    private Lines coordinator() {
+        LineStation station = new LineStation(vertx);
+        coordinators.add(
+                SocketAddress.inetSocketAddress(station.listen("127.0.0.1", 0).await(), "127.0.0.1"));
+        return station.lines();
+    }
+
+    private Lines agent() {
+        LineStation station = new LineStation(vertx);
+        station.dial(() -> Set.copyOf(coordinators));
+        return station.lines();
+    }
+}

@@ -1,0 +1,28 @@
+package io.slotkeeper.core.protocol;
+
+/**
+ * The feature levels, one for each release that changed what processes store or send. Like Kafka's {@code MetadataVersion}, the level of a
+ * cluster is the lowest that its coordinators announce, and the leader uses no feature above it. Agents announce theirs in each
+ * {@link Heartbeat}. Levels are plain numbers, so that the level of a later release compares correctly.
+ */
+public final class FeatureLevel {
+    /** Release 0.1.0. Its stored data still opens, but its agents are refused. */
+    public static final int V0_1 = 0;
+
+    /** Release 0.2.0: declarations, outside addresses, eras, adaptive leases, and coordinators that are added or moved. */
+    public static final int V0_2 = 1;
+
+    /** Release 0.3.0: the tagged {@link Heartbeat}. */
+    public static final int V0_3 = 2;
+
+    /** The level of this release. */
+    public static final int LATEST = V0_3;
+
+    /** The level that a coordinator announces with {@code --keep-way-back}. */
+    public static final int ROLLBACK = V0_1;
+
+    /** The leader dismisses agents below this level. */
+    public static final int OLDEST_AGENT = V0_2;
+
+    private FeatureLevel() {}
+}

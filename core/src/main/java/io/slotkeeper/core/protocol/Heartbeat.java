@@ -1,0 +1,92 @@
+package io.slotkeeper.core.protocol;
+
+import io.slotkeeper.core.codec.BinaryOutput;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The one message that an agent sends to the coordinators: a snapshot of all it knows. A section is empty until the agent has read it.
+ *
+ * <p>The encoding is a format byte, then a tag, a length and a body for each section that differs from the previous heartbeat on the
+ * connection. An empty body clears a section. Readers skip unknown tags, so a release adds a section by taking the next tag. Tags are
+ * never reused.
+ *
+ * @param level the agent's {@link FeatureLevel}
+ * @param report identity, process state and the node's view of the cluster
+ * @param note the state of the agent's lease and fence
+ * @param data the replication history; it may still describe the node's previous process, see {@link DataReport#isAbout}
+ * @param condition write obstacles, users, functions and declarations
+ * @param outside the node's address for clients outside
+ * @param load only in the heartbeat that follows a measurement
+ * @param capabilities of the process that the report describes
+ */
+public record Heartbeat(
+        int level,
+        AgentReport report,
+        Optional<AgentNote> note,
+        Optional<DataReport> data,
+        Optional<NodeCondition> condition,
+        Optional<OutsideReport> outside,
+        Optional<NodeLoad> load,
+        Optional<ServerCapabilities> capabilities) {
+    static final int FORMAT = 1;
+    static final int LEVEL = 1;
+    static final int REPORT = 2;
+    static final int NOTE = 3;
+    static final int DATA = 4;
+    static final int CONDITION = 5;
+    static final int OUTSIDE = 6;
+    static final int LOAD = 7;
+    static final int CAPABILITIES = 8;
+
+    /** Returns a heartbeat without the optional sections. */
+    public static Heartbeat of(int level, AgentReport report) {
+        return new Heartbeat(
+                level,
+                report,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Encodes all sections. */
+    public byte[] encode() {
+        return encode(Optional.empty());
+    }
+
+    /** Encodes the changes, for a {@link HeartbeatReader} that has read the previous heartbeat. */
+    public byte[] encodeAfter(Heartbeat previous) {
+        return encode(Optional.of(previous));
+    }
+
+    private byte[] encode(Optional<Heartbeat> previous) {
+        BinaryOutput out = new BinaryOutput().putByte(FORMAT);
+        if (previous.isEmpty()) {
+            out.putByte(LEVEL).putBytes(new BinaryOutput().putInt(level).toByteArray());
+        }
+        Optional<BriefReport> brief = previous.flatMap(before -> BriefReport.of(report, before.report));
+        out.putByte(REPORT).putBytes(brief.map(BriefReport::encode).orElseGet(report::encode));
+        put(out, NOTE, previous, Heartbeat::note, AgentNote::encode);
+        put(out, DATA, previous, Heartbeat::data, DataReport::encode);
+        put(out, CONDITION, previous, Heartbeat::condition, NodeCondition::encode);
+        put(out, OUTSIDE, previous, Heartbeat::outside, OutsideReport::encode);
+        put(out, LOAD, previous, Heartbeat::load, NodeLoad::encode);
+        put(out, CAPABILITIES, previous, Heartbeat::capabilities, ServerCapabilities::encode);
+        return out.toByteArray();
+    }
+
+    private <T> void put(
+            BinaryOutput out,
+            int tag,
+            Optional<Heartbeat> previous,
+            Function<Heartbeat, Optional<T>> section,
+            Function<T, byte[]> encoder) {
+        Optional<T> value = section.apply(this);
+        if (previous.isEmpty() || !value.equals(section.apply(previous.get()))) {
+            out.putByte(tag).putBytes(value.map(encoder).orElseGet(() -> new byte[0]));
+        }
+    }
+}

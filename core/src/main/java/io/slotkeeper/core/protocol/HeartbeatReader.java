@@ -1,0 +1,63 @@
+package io.slotkeeper.core.protocol;
+
+import io.slotkeeper.core.codec.BinaryInput;
+import io.slotkeeper.core.codec.MalformedEncodingException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Rebuilds the {@link Heartbeat}s that one agent sends over one connection. For one thread. */
+public final class HeartbeatReader {
+    private final ReportReader reports = new ReportReader();
+    private int level = FeatureLevel.V0_3;
+    private Optional<AgentNote> note = Optional.empty();
+    private Optional<DataReport> data = Optional.empty();
+    private Optional<NodeCondition> condition = Optional.empty();
+    private Optional<OutsideReport> outside = Optional.empty();
+    private Optional<NodeLoad> load = Optional.empty();
+    private Optional<ServerCapabilities> capabilities = Optional.empty();
+    private MalformedEncodingException failure;
+
+    /**
+     * Reads the next heartbeat.
+     *
+     * @throws MalformedEncodingException if a section is malformed. That section is empty from then on. The others are kept, because
+     *     the agent does not send them again
+     */
+    public Heartbeat read(byte[] message) {
+        BinaryInput in = WireFormat.open(message, Heartbeat.FORMAT, "heartbeat");
+        Optional<AgentReport> report = Optional.empty();
+        failure = null;
+        while (in.hasMore()) {
+            int tag = in.getByte();
+            byte[] body = in.getBytes();
+            switch (tag) {
+                case Heartbeat.LEVEL ->
+                    level = decode(body, bytes -> new BinaryInput(bytes).getInt())
+                            .orElse(level);
+                case Heartbeat.REPORT -> report = decode(body, reports::read);
+                case Heartbeat.NOTE -> note = decode(body, AgentNote::decode);
+                case Heartbeat.DATA -> data = decode(body, DataReport::decode);
+                case Heartbeat.CONDITION -> condition = decode(body, NodeCondition::decode);
+                case Heartbeat.OUTSIDE -> outside = decode(body, OutsideReport::decode);
+                case Heartbeat.LOAD -> load = decode(body, NodeLoad::decode);
+                case Heartbeat.CAPABILITIES -> capabilities = decode(body, ServerCapabilities::decode);
+                default -> {
+                    // A section of a later release.
+                }
+            }
+        }
+        if (failure != null || report.isEmpty()) {
+            throw failure != null ? failure : new MalformedEncodingException("a heartbeat has no report");
+        }
+        return new Heartbeat(level, report.get(), note, data, condition, outside, load, capabilities);
+    }
+
+    private <T> Optional<T> decode(byte[] body, Function<byte[], T> decoder) {
+        try {
+            return body.length == 0 ? Optional.empty() : Optional.of(decoder.apply(body));
+        } catch (MalformedEncodingException e) {
+            failure = e;
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.slotkeeper.core.protocol;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The capabilities of a server process, as its agent has determined them.
+ *
+ * @param names of {@link Capability} constants, which may include those of a later release
+ */
+public record ServerCapabilities(List<String> names) {
+    private static final int FORMAT = 1;
+
+    public ServerCapabilities {
+        names = List.copyOf(names);
+    }
+
+    public static ServerCapabilities of(ServerRelease release) {
+        return new ServerCapabilities(Arrays.stream(Capability.values())
+                .filter(capability -> capability.isIn(release))
+                .map(Capability::name)
+                .toList());
+    }
+
+    public boolean has(Capability capability) {
+        return names.contains(capability.name());
+    }
+
+    byte[] encode() {
+        return WireFormat.encode(FORMAT, this);
+    }
+
+    static ServerCapabilities decode(byte[] bytes) {
+        return WireFormat.decode(bytes, FORMAT, "server capabilities", ServerCapabilities.class);
+    }
+}

@@ -1,0 +1,48 @@
+package io.slotkeeper.core.protocol;
+
+import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.Address;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Heartbeats of agent a2, a replica. */
+public final class SampleHeartbeats {
+    private static final NodeView VIEW = Samples.replicaView(2, 1);
+
+    private SampleHeartbeats() {}
+
+    /** With every section. Only the offset depends on the sequence number. */
+    public static Heartbeat full(String instance, long sequence, long uptimeSeconds) {
+        return new Heartbeat(
+                FeatureLevel.V0_3,
+                Samples.report(2, instance, sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, 50)),
+                Optional.of(new AgentNote(
+                        "a2",
+                        instance,
+                        1000,
+                        "run",
+                        KillReason.LEASE_OVER,
+                        7,
+                        250,
+                        Optional.of(new FenceReport(1, FenceReport.Cause.RESTART, 840)))),
+                Optional.of(new DataReport(
+                        "a2",
+                        VIEW.runId(),
+                        VIEW.replicationId(),
+                        Optional.of(Lineage.parse("0123456789ab:7:2")),
+                        uptimeSeconds,
+                        -1,
+                        0,
+                        "")),
+                Optional.of(NodeCondition.of(
+                        "a2", instance, Optional.empty(), Optional.of(Map.of("app", "12")), Optional.empty())),
+                Optional.of(new OutsideReport("a2", Optional.of(new Address("redis.example", 31_000)))),
+                Optional.of(new NodeLoad("a2", Map.of(NodeLoad.CLIENTS, 3L))),
+                Optional.of(new ServerCapabilities(List.of("VALKEY_CLUSTER", "OF_A_LATER_RELEASE"))));
+    }
+
+    public static Heartbeat bare(String instance, long sequence) {
+        return Heartbeat.of(FeatureLevel.V0_3, full(instance, sequence, 0).report());
+    }
+}
