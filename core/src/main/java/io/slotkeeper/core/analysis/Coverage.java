@@ -39,7 +39,7 @@ import java.util.Optional;
  *                             has hardly been written to since                  LESS
  *                             any other                                         APART
  * no lineages (Redis 6.2):    the replica has far more keys                     LESS
- *                             an agent is too old to ask                       ALL
+ *                             an agent cannot read its node's data              ALL
  *                             it was never linked, and started no earlier than  ALL
  *                             the primary
  *                             it was linked until the primary's former process
