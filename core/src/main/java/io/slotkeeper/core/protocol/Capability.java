@@ -25,8 +25,6 @@ public enum Capability {
     /** A takeover inside a transaction is announced to the cluster only after the transaction. */
     ANNOUNCES_AFTER_TRANSACTION(release -> release.valkey() && release.isAtLeast(9, 0, 0));
 
-    // The predicates capture no state.
-    @SuppressWarnings("ImmutableEnumChecker")
     private final Predicate<ServerRelease> rule;
 
     Capability(Predicate<ServerRelease> rule) {
