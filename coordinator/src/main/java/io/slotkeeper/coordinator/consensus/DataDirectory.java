@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import io.slotkeeper.core.record.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

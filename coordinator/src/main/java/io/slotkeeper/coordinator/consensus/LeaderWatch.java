@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
+import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

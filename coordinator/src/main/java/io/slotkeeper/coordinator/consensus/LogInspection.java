@@ -1,5 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.InterruptedRenames;
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

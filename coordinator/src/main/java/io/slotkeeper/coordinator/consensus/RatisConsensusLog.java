@@ -1,6 +1,8 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.Blocking;
+import io.slotkeeper.coordinator.consensus.workaround.PauseMonitor;
+import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;

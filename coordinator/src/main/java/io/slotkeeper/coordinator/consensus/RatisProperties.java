@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.OwnVote;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import io.slotkeeper.core.record.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import io.slotkeeper.testkit.net.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import io.slotkeeper.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -28,6 +31,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -37,6 +41,12 @@ import org.apache.ratis.util.ProtoUtils;
 
 /** A Ratis server as coordinators set it up. The test speaks for its peers, c1 in term 1 and c2 in term 2, and they answer nothing. */
 final class LoneFollower implements AutoCloseable {
+    /** Runs Ratis without the workarounds, to reproduce its defects. */
+    private static final boolean UNPATCHED = Boolean.getBoolean("slotkeeper.ratis.unpatched");
+
+    /** Keeps the default of Ratis, which queues appends. */
+    private static final boolean COMPOSE = Boolean.getBoolean("slotkeeper.ratis.compose");
+
     final RaftServer.Division division;
 
     private final RaftGroupId group = RaftGroupId.randomId();
@@ -50,6 +60,10 @@ final class LoneFollower implements AutoCloseable {
         ConsensusOptions options = new ConsensusOptions(
                 "c3", new TreeMap<>(Map.of("c3", "127.0.0.1:" + port)), directory, Optional.empty());
         PeerRequests requests = new PeerRequests();
+        RaftProperties properties = RatisProperties.of(options, directory, false, ConsensusTuning.DEFAULT);
+        if (COMPOSE) {
+            RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, true);
+        }
         server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("c3"))
                 .setGroup(RaftGroup.valueOf(group, voters(3)))
@@ -60,8 +74,8 @@ final class LoneFollower implements AutoCloseable {
                         return disk;
                     }
                 })
-                .setProperties(RatisProperties.of(options, directory, false, ConsensusTuning.DEFAULT))
-                .setParameters(RatisProperties.connections(Optional.empty(), requests))
+                .setProperties(properties)
+                .setParameters(UNPATCHED ? new Parameters() : RatisProperties.connections(Optional.empty(), requests))
                 .build();
         requests.deliverTo(server.getDivision(group));
         server.start();

@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives files of Ratis their names back that a crash has left under temporary ones. Stateless; methods block. */
-final class InterruptedRenames {
+public final class InterruptedRenames {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptedRenames.class);
 
     private record Vote(long term, boolean given) {
@@ -25,8 +25,8 @@ final class InterruptedRenames {
 
     private InterruptedRenames() {}
 
-    /** @param group Ratis's directory, before it is read */
-    static void mend(Path group) throws IOException {
+    /** Completes the renames in the directory of a Raft group. Call it before Ratis reads the directory. */
+    public static void mend(Path group) throws IOException {
         keepNewestVote(VoteFile.in(group));
         bringSnapshotsBack(group.resolve("sm"));
     }

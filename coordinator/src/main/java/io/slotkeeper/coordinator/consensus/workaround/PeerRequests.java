@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * outside of it, up to half a second later: the entries of a deposed leader would replace those that its successor has committed meanwhile.
  * Thread-safe.
  */
-final class PeerRequests implements ServerInterceptor {
+public final class PeerRequests implements ServerInterceptor {
     /** Its sender has long given up, and each request that waits has a thread. */
     private static final long LONGEST_WAIT_SECONDS = 5;
 
@@ -35,12 +35,12 @@ final class PeerRequests implements ServerInterceptor {
     }
 
     /** Before the server starts; it is built with this. */
-    void deliverTo(RaftServer.Division built) {
+    public void deliverTo(RaftServer.Division built) {
         server = built;
     }
 
     /** For a request that comes from this process. */
-    void startElection(StartLeaderElectionRequestProto request) throws IOException {
+    public void startElection(StartLeaderElectionRequestProto request) throws IOException {
         inTurn(() -> server.getRaftServer().startLeaderElection(request));
     }
 

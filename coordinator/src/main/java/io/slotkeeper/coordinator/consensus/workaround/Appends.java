@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.io.IOException;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Keeps a follower from the cases in which Ratis 3.3 appends wrongly; docs/design/consensus.md lists them. Stateless. */
+/** Keeps a follower from the cases in which Ratis 3.3 appends wrongly; docs/design/ratis.md lists them. Stateless. */
 final class Appends {
     private static final long LOOK_MILLIS = 2;
 

@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * could not write a byte. Only the running server knows its term then, and a coordinator that has forgotten it must never vote again. So a
  * second file has its room in advance, and takes the place of an empty one when the log is closed. Methods block.
  */
-final class VoteFile {
+public final class VoteFile {
     private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
     private static final String RESERVE = "spare-vote";
     private static final int RESERVE_BYTES = 1024;
@@ -31,19 +31,19 @@ final class VoteFile {
     }
 
     /** Where it is in Ratis's directory of a group. */
-    static Path in(Path group) {
+    public static Path in(Path group) {
         return group.resolve("current").resolve("raft-meta");
     }
 
     /** Takes the room, in the root of the data directory. */
-    static VoteFile withReserve(Path root, Path group) throws IOException {
+    public static VoteFile withReserve(Path root, Path group) throws IOException {
         Path reserve = root.resolve(RESERVE);
         Files.write(reserve, new byte[RESERVE_BYTES]);
         return new VoteFile(in(group), reserve);
     }
 
     /** Ratis goes on without it, and the disk may have room again before anybody has seen it full. */
-    void requireWhole() throws IOException {
+    public void requireWhole() throws IOException {
         if (isEmptied()) {
             throw new IOException("the term and the vote could not be written");
         }
@@ -55,7 +55,7 @@ final class VoteFile {
      * @param term the last that the server knew
      * @param self its name in the group
      */
-    void restoreIfEmptied(long term, String self) {
+    public void restoreIfEmptied(long term, String self) {
         try {
             if (isEmptied()) {
                 overwriteReserve(term, self);

@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -7,7 +7,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /** The vote of a candidate for itself. Ratis 3.3 casts it, and acts on the count, without the lock of its server. Stateless. */
-final class OwnVote {
+public final class OwnVote {
     /** On a full disk it is never written. */
     private static final long LONGEST_WRITE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -25,7 +25,7 @@ final class OwnVote {
     }
 
     /** Whether it has one in its present term. If it leads without, it has won an earlier term and been held up since. */
-    static boolean isCast(RaftServer.Division server) throws IOException {
+    public static boolean isCast(RaftServer.Division server) throws IOException {
         return stored(server)
                 .equals(RaftStorageMetadata.valueOf(server.getInfo().getCurrentTerm(), server.getId()));
     }

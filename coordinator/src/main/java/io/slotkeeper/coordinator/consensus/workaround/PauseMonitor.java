@@ -1,4 +1,4 @@
-package io.slotkeeper.coordinator.consensus;
+package io.slotkeeper.coordinator.consensus.workaround;
 
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -11,14 +11,14 @@ import org.slf4j.LoggerFactory;
  * The thread by which Ratis has a leader step down after a pause of its process. A coordinator that is alone has nobody to step down for, and the
  * thread is a twentieth of its work at rest. No setting turns it off, so it is stopped until there are others. Thread-safe.
  */
-final class PauseMonitor {
+public final class PauseMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PauseMonitor.class);
 
     private boolean needed;
     private Optional<JvmPauseMonitor> stopped = Optional.empty();
 
     /** The group has so many voters, also before the start. */
-    synchronized void voters(int count) {
+    public synchronized void voters(int count) {
         if (count > 1) {
             needed = true;
             stopped.ifPresent(JvmPauseMonitor::start);
@@ -27,7 +27,7 @@ final class PauseMonitor {
     }
 
     /** The server has started, and its monitor with it. */
-    synchronized void open(RaftServer server) {
+    public synchronized void open(RaftServer server) {
         if (!needed) {
             stopped = of(server);
             stopped.ifPresent(JvmPauseMonitor::stop);
@@ -35,7 +35,7 @@ final class PauseMonitor {
     }
 
     /** Nothing is started from now on. */
-    synchronized void close() {
+    public synchronized void close() {
         stopped = Optional.empty();
     }
 
