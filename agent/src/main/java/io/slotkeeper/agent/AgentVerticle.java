@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.health.AgentMetrics;
@@ -17,7 +19,6 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAcks;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.agent.slots.FencedImports;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.Lines;
@@ -45,11 +46,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private final Consumer<Dismissal> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
+    private NodeDriver driver;
     private NodeWatch node;
     private DataWatch data;
     private ReplicaAcks acks;
     private FirstAck firstAck;
-    private FencedImports imports;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
     private OutsideTeller outside;
@@ -78,11 +79,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         metrics = new AgentMetrics(registry, () -> notReady().isEmpty());
         BuildInfo.current().bindTo(registry);
         options.serving().identity().ifPresent(own -> own.measure(registry));
-        node = new NodeWatch(vertx, options, settings, this);
+        driver = new ClusterDriver(vertx, options, settings, this);
+        node = driver.node();
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
         acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
         firstAck = new FirstAck(new SideConnection(vertx, options));
-        imports = new FencedImports(node);
         guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
@@ -98,7 +99,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         executor = new CommandExecutor(
                 vertx,
                 options,
-                node,
+                driver,
                 settings,
                 new CommandExecutor.Surroundings(reporter, metrics, guard, declared, data::ordered, dismissed));
         renewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
@@ -144,10 +145,10 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public void stateRead() {
         lastState = node.state();
-        node.clusterNodes()
-                .map(nodes -> nodes.myself().busPort())
-                .filter(port -> port > 0 && options.announced().busPort() == 0 && port != identity.busPort())
-                .ifPresent(port -> identity = identity(identity.instance(), port));
+        int busPort = driver.busPort();
+        if (busPort > 0 && options.announced().busPort() == 0 && busPort != identity.busPort()) {
+            identity = identity(identity.instance(), busPort);
+        }
         declared.stateRead(lastState);
         data.stateRead(lastState);
         guard.stateRead();
@@ -155,7 +156,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         executor.stateRead();
         acks.stateRead(lastState);
         firstAck.stateRead(lastState);
-        imports.stateRead(lastState);
+        driver.onState(lastState);
     }
 
     @Override

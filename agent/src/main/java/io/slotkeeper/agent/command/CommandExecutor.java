@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.Reporter;
 import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -48,6 +49,7 @@ public final class CommandExecutor {
 
     private final Vertx vertx;
     private final AgentOptions options;
+    private final NodeDriver driver;
     private final NodeWatch node;
     private final Reporter reporter;
     private final AgentMetrics metrics;
@@ -55,7 +57,6 @@ public final class CommandExecutor {
     private final Guardian guardian;
     private final Consumer<GuardedOrder> data;
     private final CommandGuard guard = new CommandGuard();
-    private String addressCheckedRun = "";
     private Future<?> turn = Future.succeededFuture();
     private Optional<Lines.Registration> registration = Optional.empty();
     private final Set<NodeRole> rehearsed = EnumSet.noneOf(NodeRole.class);
@@ -74,15 +75,16 @@ public final class CommandExecutor {
             Consumer<Dismissal> dismissed) {}
 
     public CommandExecutor(
-            Vertx vertx, AgentOptions options, NodeWatch node, NodeSettings settings, Surroundings surroundings) {
+            Vertx vertx, AgentOptions options, NodeDriver driver, NodeSettings settings, Surroundings surroundings) {
         this.vertx = vertx;
         this.options = options;
-        this.node = node;
+        this.driver = driver;
+        this.node = driver.node();
         this.reporter = surroundings.reporter();
         this.metrics = surroundings.metrics();
         this.guardian = surroundings.guardian();
         this.data = surroundings.data();
-        this.handlers = new Handlers(vertx, options, node, settings, surroundings);
+        this.handlers = new Handlers(vertx, options, driver, settings, surroundings);
     }
 
     /** Takes commands at an address. */
@@ -93,16 +95,10 @@ public final class CommandExecutor {
     /** The node may have answered: a promotion is rehearsed once in each role that it is found in. */
     public void stateRead() {
         NodeState state = node.state();
-        if (state.view()
-                .filter(view -> view.configured() && !view.runId().equals(addressCheckedRun))
-                .isPresent()) {
-            addressCheckedRun = state.view().get().runId();
-            handlers.correctOwnAddress();
-        }
         if (state.process() == ProcessState.UP
                 && state.view().isPresent()
                 && rehearsed.add(state.view().get().role())) {
-            vertx.setTimer(AFTERWARDS_MILLIS, calm -> new PromotionRehearsal(vertx, node).play());
+            vertx.setTimer(AFTERWARDS_MILLIS, calm -> new PromotionRehearsal(vertx, node, driver).play());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -35,8 +36,9 @@ final class PromotionRehearsal {
 
     private final PromoteHandler handler;
 
-    PromotionRehearsal(Vertx vertx, WatchedNode node) {
-        this.handler = new PromoteHandler(vertx, new Spared(node), new OwnPromises(), () -> {});
+    PromotionRehearsal(Vertx vertx, WatchedNode node, NodeDriver driver) {
+        WatchedNode harmless = new Spared(node);
+        this.handler = new PromoteHandler(vertx, harmless, driver.warmUpPromotion(harmless), new OwnPromises());
     }
 
     /** Once up to a deadline that has passed, once to the end. Its outcome says nothing; it fails when the node is lost. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.driver.OpenTakeovers;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -19,12 +20,14 @@ import java.util.List;
  * before can be told, so that an agent that was restarted meanwhile restores it.
  */
 final class WriteFence {
+    private final NodeDriver driver;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Guardian guardian;
 
-    WriteFence(NodeWatch node, NodeSettings settings, Guardian guardian) {
-        this.node = node;
+    WriteFence(NodeDriver driver, NodeSettings settings, Guardian guardian) {
+        this.driver = driver;
+        this.node = driver.node();
         this.settings = settings;
         this.guardian = guardian;
     }
@@ -34,7 +37,7 @@ final class WriteFence {
         guardian.fencedByOrder(permit.epoch());
         String present = settings.fenced();
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
-        requests.addAll(settings.fence());
+        requests.addAll(driver.fence());
         return node.runAndRead(requests)
                 .compose(replies -> {
                     NodeReply before = replies.get(0);

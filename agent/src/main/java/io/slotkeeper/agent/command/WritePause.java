@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -10,7 +11,7 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /** Pauses and resumes the clients' writes. One class, since resuming must know when the pause ends by itself. */
-final class WritePause {
+final class WritePause implements ClientPause {
     /** For a pause that this agent process did not begin. */
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
 
@@ -36,7 +37,8 @@ final class WritePause {
      * {@code CLIENT PAUSE}, and the offset that holds every write acknowledged before it. Nobody relies on it before the node has
      * confirmed it. A busy node does so late; when that took much of the time it is asked once more.
      */
-    Future<Outcome> pause(Order.PauseWrites order, Permit permit) {
+    @Override
+    public Future<Outcome> pause(Order.PauseWrites order, Permit permit) {
         rounds++;
         long lastNanos = System.nanoTime() + permit.remainingNanos(order.millis() * 1_000_000);
         return pause(order, rounds, lastNanos);
@@ -89,13 +91,14 @@ final class WritePause {
         return Future.succeededFuture(Outcome.failed(why));
     }
 
-    /** When the pause ends that was confirmed last, unless it is ended before. */
-    long endsNanos() {
+    @Override
+    public long endsNanos() {
         return endsAt;
     }
 
     /** {@code CLIENT UNPAUSE}, on demand not before the node has become a replica. */
-    Future<Outcome> resume(Order.ResumeWrites order, Permit permit) {
+    @Override
+    public Future<Outcome> resume(Order.ResumeWrites order, Permit permit) {
         if (!order.onceReplica()) {
             return unpause();
         }

@@ -44,7 +44,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     /**
      * The primary that the node follows. None when it looks for its primary where that one no longer is: Redis corrects its list
      * of nodes by gossip, but not the address that it copies from, and tries the old one for ever. Only the host tells that: of a node that
-     * has a port with TLS and one without, the list names the one that suits whoever asks, and replication may use the other. {@link
+     * has a port with TLS and one without, the list names the one that suits whoever asks, and replication may use the other. {@code
      * CopiedAddress} knows more.
      *
      * @param replication INFO replication of the same moment

@@ -1,10 +1,8 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.NodeProcess;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.FenceValue;
-import io.slotkeeper.core.protocol.LooseEnds;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -13,6 +11,7 @@ import io.slotkeeper.core.protocol.Redundancy;
 import io.slotkeeper.core.protocol.Resumed;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.resp.Keyspace;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,55 +24,40 @@ import java.util.Optional;
 public final class NodeProbe {
     /** How much to ask. */
     public enum Depth {
-        /** Role, offset, keys, counters of the cluster: every heartbeat. */
-        LIGHT(4),
-        /** The node's view of the cluster too: when it may have changed, after commands, and every second. */
-        FULL(8),
+        /** Role, offset, keys and the driver's light requests: every heartbeat. */
+        LIGHT,
+        /** The topology and the settings too: when they may have changed, after commands, and every second. */
+        FULL,
         /** The process too: on a new connection. */
-        CONNECT(12);
-
-        private final int requests;
-
-        Depth(int requests) {
-            this.requests = requests;
-        }
+        CONNECT
     }
 
-    private static final List<Request> REQUESTS = List.of(
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.INFO_KEYSPACE,
-            NodeRequests.of("CLUSTER", "INFO"),
-            // Only for its refusal: every server says LOADING to this, and none MASTERDOWN.
-            NodeRequests.of("CLUSTER", "COUNTKEYSINSLOT", "0"),
-            NodeRequests.of("CLUSTER", "NODES"),
-            NodeRequests.configGet("min-replicas-*"),
-            NodeRequests.configGet("repl*"),
-            NodeRequests.configGet("cluster-*"),
+    private static final List<Request> LIGHT = List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE);
+    private static final List<Request> SETTINGS =
+            List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
+    private static final List<Request> PROCESS = List.of(
             NodeRequests.of("INFO", "server"),
             NodeRequests.of("INFO", "commandstats"),
             NodeRequests.configGet("logfile"),
             NodeRequests.configGet("dir"));
 
     private final NodeSettings settings;
-    private final CopiedAddress copiedAddress = new CopiedAddress();
+    private final TopologyProbe topology;
+    private final List<Request> requests;
+    /** The positions in {@link #requests} at which a light probe ends, the settings begin, and a full probe ends. */
+    private final int lightEnd;
+
+    private final int settingsStart;
+    private final int fullEnd;
     private InfoReply replication = InfoReply.parse("");
     private final ProcessStart start = new ProcessStart();
     private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
-    private InfoReply cluster = InfoReply.parse("");
-    private Optional<ClusterNodesReply> nodes = Optional.empty();
-    private Optional<NodeId> followed = Optional.empty();
-    private String nodesReadAt = "";
-    private long digest;
-    private int knownNodes;
-    private LooseEnds looseEnds = LooseEnds.NONE;
     private long keys;
     private NodeConfig config = NodeConfig.DEFAULTS;
     private boolean fenced;
     private boolean syncHeld;
     private boolean asRequired;
-    /** Valkey names the nodes as clients reach them, which says nothing of where a replica has to look for its primary. */
-    private boolean listsOtherAddresses;
     /** It begins full copies whatever the delay is. */
     private boolean feedsAtOnce;
 
@@ -88,8 +72,19 @@ public final class NodeProbe {
     /** The process at the other end of this connection has said who it is. */
     private boolean introduced;
 
-    public NodeProbe(NodeSettings settings) {
+    NodeProbe(NodeSettings settings, TopologyProbe topology) {
         this.settings = settings;
+        this.topology = topology;
+        List<Request> all = new ArrayList<>(LIGHT);
+        all.addAll(topology.lightRequests());
+        lightEnd = all.size();
+        all.addAll(topology.fullRequests());
+        settingsStart = all.size();
+        all.addAll(SETTINGS);
+        all.add(topology.settingsRequest());
+        fullEnd = all.size();
+        all.addAll(PROCESS);
+        requests = List.copyOf(all);
     }
 
     /** Another process may answer from now on. */
@@ -98,8 +93,17 @@ public final class NodeProbe {
     }
 
     /** What to send, to be answered into {@link #read}. */
-    public static List<Request> requests(Depth depth) {
-        return REQUESTS.subList(0, depth.requests);
+    List<Request> requests(Depth depth) {
+        return switch (depth) {
+            case LIGHT -> requests.subList(0, lightEnd);
+            case FULL -> requests.subList(0, fullEnd);
+            case CONNECT -> requests;
+        };
+    }
+
+    /** Whether these are the replies to a probe of depth {@link Depth#FULL}. */
+    boolean isFull(List<NodeReply> replies) {
+        return replies.size() == fullEnd;
     }
 
     /** Takes the answers to {@link #requests}. */
@@ -119,17 +123,22 @@ public final class NodeProbe {
 
     /** What the node said, once it has said all. */
     Optional<NodeView> view() {
-        return nodes.map(this::view);
+        return topology.position().map(this::view);
     }
 
     /** What the node believes of the cluster. */
     public Optional<ClusterNodesReply> nodes() {
-        return nodes;
+        return topology.clusterNodes();
     }
 
-    /** Whether {@code CLUSTER NODES} may have changed since it was last read. */
+    /** Whether keys of another node are on their way here. One of them may take long to restore. */
+    boolean isImporting() {
+        return topology.isImporting();
+    }
+
+    /** Whether the topology may have changed since it was last read. */
     boolean stale() {
-        return !nodesReadAt.equals(clusterMark());
+        return topology.isStale();
     }
 
     /**
@@ -152,12 +161,12 @@ public final class NodeProbe {
         holding = false;
     }
 
-    /** A primary with slots whose process has just started, from whatever is on its disk. */
+    /** A primary that is responsible for keys and whose process has just started, from whatever is on its disk. */
     private boolean mayOverwriteReplicas() {
         return start.isRecent()
                 && replication.isPrimary()
                 && (!syncHeld || feedsAtOnce)
-                && nodes.filter(n -> !n.myself().slots().isEmpty()).isPresent();
+                && topology.ownsKeys();
     }
 
     /** CONFIG REWRITE has saved a guard state of an earlier process, which says nothing about the data of this one. */
@@ -193,7 +202,7 @@ public final class NodeProbe {
                 : Optional.empty();
     }
 
-    private static Optional<ProbeOutcome> refusal(NodeReply reply) {
+    private Optional<ProbeOutcome> refusal(NodeReply reply) {
         if (!reply.isError()) {
             return Optional.empty();
         }
@@ -206,24 +215,21 @@ public final class NodeProbe {
         return problem(reply).map(problem -> ProbeOutcome.unusable(problem, false));
     }
 
-    private static Optional<NodeProblem> problem(NodeReply reply) {
+    private Optional<NodeProblem> problem(NodeReply reply) {
         if (reply.isError("NOAUTH") || reply.isError("WRONGPASS")) {
             return Optional.of(NodeProblem.WRONG_PASSWORD);
         }
         if (reply.isError("NOPERM")) {
             return Optional.of(NodeProblem.NO_PERMISSION);
         }
-        if (reply.error().contains("cluster support disabled")) {
-            return Optional.of(NodeProblem.CLUSTER_DISABLED);
-        }
-        return Optional.empty();
+        return topology.problemOfError(reply);
     }
 
     private ProbeOutcome readAll(List<NodeReply> replies) {
-        if (replies.size() >= Depth.CONNECT.requests) {
+        if (replies.size() > fullEnd) {
             start.onGreeting(
-                    InfoReply.parse(replies.get(8).text()),
-                    InfoReply.parse(replies.get(9).text()));
+                    InfoReply.parse(replies.get(fullEnd).text()),
+                    InfoReply.parse(replies.get(fullEnd + 1).text()));
             introduced = true;
             unusable = serverProblem().or(() -> configProblem(replies));
         }
@@ -234,29 +240,25 @@ public final class NodeProbe {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
         replication = InfoReply.parse(replies.get(0).text());
-        if (replies.size() >= Depth.CONNECT.requests) {
+        if (replies.size() > fullEnd) {
             noteRole();
         }
         holdsWhatItRead &= !replication.hasCopied();
         keys = Keyspace.parse(replies.get(1).text()).keys();
-        cluster = InfoReply.parse(replies.get(2).text());
-        if (replies.size() >= Depth.FULL.requests) {
-            ClusterNodesReply all = ClusterNodesReply.parse(replies.get(4).text());
-            nodes = Optional.of(all);
-            digest = all.digest();
-            knownNodes = all.knownNodes();
-            looseEnds = all.looseEnds();
-            nodesReadAt = clusterMark();
-            readConfig(settingsAmong(replies));
-            followed = listsOtherAddresses
-                    ? all.myself().primary()
-                    : copiedAddress.followed(all, replication, start.server().isValkey());
+            topology.readLight(replies.subList(LIGHT.size(), lightEnd), replication);
+        if (replies.size() >= fullEnd) {
+            Map<String, String> told = new HashMap<>();
+            settingsAmong(replies).forEach(reply -> told.putAll(reply.fields()));
+            topology.readFull(replies.subList(lightEnd, settingsStart), start.server(), told);
+            readConfig(told);
         }
-        if (replies.size() >= Depth.CONNECT.requests) {
+        if (replies.size() > fullEnd) {
             mayNeedHold = mayOverwriteReplicas() || hasInheritedGuard();
-            noteProcess(replies.get(10), replies.get(11));
+            noteProcess(replies.get(fullEnd + 2), replies.get(fullEnd + 3));
         }
-        return dataWithoutSlots() ? ProbeOutcome.unusable(NodeProblem.DATA_WITHOUT_SLOTS, true) : ProbeOutcome.UP;
+        Optional<NodeProblem> problem =
+                keys > 0 && replication.isPrimary() ? topology.problemOfData() : Optional.empty();
+        return problem.isPresent() ? ProbeOutcome.unusable(problem.get(), true) : ProbeOutcome.UP;
     }
 
     private void noteProcess(NodeReply logFile, NodeReply directory) {
@@ -281,13 +283,7 @@ public final class NodeProbe {
         }
     }
 
-    private void readConfig(List<NodeReply> replies) {
-        Map<String, String> told = new HashMap<>();
-        for (NodeReply reply : replies) {
-            for (int i = 0; i + 1 < reply.size(); i += 2) {
-                told.put(reply.element(i).text(), reply.element(i + 1).text());
-            }
-        }
+    private void readConfig(Map<String, String> told) {
         String minReplicas = told.getOrDefault(FenceValue.SETTING, "");
         String maxLag = told.getOrDefault(NodeSettings.MAX_LAG, "");
         fenced = FenceValue.isFence(minReplicas) && !NodeSettings.isOff(maxLag);
@@ -296,9 +292,6 @@ public final class NodeProbe {
         told.put(FenceValue.SETTING, Integer.toString(settings.requiredReplicas()));
         settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
         config = NodeConfig.of(told);
-        listsOtherAddresses = !told.getOrDefault("cluster-announce-client-ipv4", "")
-                        .isEmpty()
-                || !told.getOrDefault("cluster-announce-client-ipv6", "").isEmpty();
         asRequired = NodeConfig.areAsRequired(told);
         if (asRequired) {
             settings.inCharge(true);
@@ -317,42 +310,16 @@ public final class NodeProbe {
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
 
-    private static List<NodeReply> settingsAmong(List<NodeReply> replies) {
-        return replies.subList(5, Depth.FULL.requests);
+    private List<NodeReply> settingsAmong(List<NodeReply> replies) {
+        return replies.subList(settingsStart, fullEnd);
     }
 
-    /**
-     * A node whose CONFIG is renamed cannot be fenced, and Valkey in Raft mode elects primaries by itself. Neither has a problem name of its own,
-     * which earlier leaders could not read.
-     */
-    private static Optional<NodeProblem> configProblem(List<NodeReply> replies) {
+    /** A node whose CONFIG is renamed cannot be fenced. That problem has no name of its own, because earlier leaders could not read one. */
+    private Optional<NodeProblem> configProblem(List<NodeReply> replies) {
         if (settingsAmong(replies).stream().anyMatch(NodeReply::isError)) {
             return Optional.of(NodeProblem.NO_PERMISSION);
         }
-        return "raft".equalsIgnoreCase(replies.get(7).fields().get("cluster-protocol"))
-                ? Optional.of(NodeProblem.UNSUPPORTED_VERSION)
-                : Optional.empty();
-    }
-
-    private boolean dataWithoutSlots() {
-        return keys > 0
-                && replication.isPrimary()
-                && nodes.filter(n -> n.lines().size() == 1 && n.ownership().isEmpty())
-                        .isPresent();
-    }
-
-    private String clusterMark() {
-        return String.join(
-                " ",
-                replication.text("role"),
-                replication.text("master_host"),
-                replication.text("master_port"),
-                cluster.text("cluster_state"),
-                cluster.text("cluster_slots_assigned"),
-                cluster.text("cluster_known_nodes"),
-                cluster.text("cluster_size"),
-                cluster.text("cluster_current_epoch"),
-                cluster.text("cluster_my_epoch"));
+        return topology.problemOfSettings(replies.get(fullEnd - 1));
     }
 
     private Resumed resumed() {
@@ -365,15 +332,14 @@ public final class NodeProbe {
         return forgets ? Math.max(replication.offset(), replication.ownOffset()) : replication.offset();
     }
 
-    private NodeView view(ClusterNodesReply all) {
-        ClusterNodeLine self = all.myself();
+    private NodeView view(TopologyProbe.Position self) {
         boolean primary = replication.isPrimary();
         return new NodeView(
                 self.id(),
                 start.server().text("run_id"),
                 start.server().text("redis_version"),
                 primary ? NodeRole.PRIMARY : NodeRole.REPLICA,
-                primary ? Optional.empty() : followed,
+                primary ? Optional.empty() : self.followed(),
                 replication.text("master_replid"),
                 offset(),
                 replication.linkUp(),
@@ -381,10 +347,10 @@ public final class NodeProbe {
                 keys,
                 self.configEpoch(),
                 self.slots(),
-                digest,
-                knownNodes,
-                looseEnds,
-                cluster.text("cluster_state").equals("ok"),
+                self.viewDigest(),
+                self.knownNodes(),
+                self.looseEnds(),
+                topology.isServing(),
                 fenced,
                 syncHeld || holding,
                 settings.isConfigured(start.server().text("run_id")) && asRequired,

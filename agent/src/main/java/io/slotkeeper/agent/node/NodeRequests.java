@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +15,9 @@ public final class NodeRequests {
     public static final Request INFO_SERVER = of("INFO", "server");
 
     public static final Request INFO_KEYSPACE = of("INFO", "keyspace");
+
+    /** Records in the sync guard that the data of this process counts, because it was elected and did not merely start as a primary. */
+    public static final Request MARK_AS_ELECTED = configSet(SyncGuard.SETTING, SyncGuard.ELECTED.value());
 
     private NodeRequests() {}
 

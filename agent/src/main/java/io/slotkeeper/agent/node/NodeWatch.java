@@ -6,7 +6,6 @@ import io.slotkeeper.agent.process.Life;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,17 +92,23 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     /** The last answer said all, so the view is of then. */
     private boolean complete;
 
-    public NodeWatch(Vertx vertx, AgentOptions options, NodeSettings settings, Listener listener) {
+    public NodeWatch(
+            Vertx vertx,
+            AgentOptions options,
+            NodeSettings settings,
+            TopologyProbe topology,
+            Supplier<List<Request>> fence,
+            Listener listener) {
         this.vertx = vertx;
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
         this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.problems = new ProblemLog(vertx, options.redis());
-        this.probe = new NodeProbe(settings);
+        this.probe = new NodeProbe(settings, topology);
         this.syncGuard = new SyncGuardKeeper(this, options.redis());
         this.osProcess = new NodeProcess(vertx, options.timing(), this::alarmed);
-        this.shutdown = new ShutdownFence(this, settings, osProcess, probe::process);
+        this.shutdown = new ShutdownFence(this, settings, fence, osProcess, probe::process);
         this.end = new EndWatch(vertx, shutdown::life, this::died);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
@@ -136,15 +142,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private ProcessState judge(long silent, long now) {
-        boolean excused = now - excusedUntil < 0 || (silent < LONGEST_VALUE_MILLIS * 1_000_000 && takesKeysIn());
+        boolean excused = now - excusedUntil < 0 || (silent < LONGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
         return osProcess.judge(silent, excused);
-    }
-
-    /** Another node's keys are on their way here: one of them may take long to restore. */
-    private boolean takesKeysIn() {
-        return view.filter(last -> last.looseEnds().openSlots().stream()
-                        .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING))
-                .isPresent();
     }
 
     /** The node may be silent because it is told to do something long: it is busy until then, not hung, unless it is stuck. */
@@ -205,7 +204,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public Future<List<NodeReply>> runAndRead(List<Request> commands) {
         Future<List<NodeReply>> done = connection.run(commands);
-        return timed(NodeProbe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
+        return timed(probe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
             take(answers);
             return done;
         });
@@ -241,9 +240,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         problems.onProblem(outcome.problem());
         listener.stateRead();
         // After the listener, which sets a fence again that was lifted by hand.
-        if (outcome.complete()
-                && probeReplies.size()
-                        == NodeProbe.requests(NodeProbe.Depth.FULL).size()) {
+        if (outcome.complete() && probe.isFull(probeReplies)) {
             view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
         return outcome;
@@ -316,7 +313,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         List<Request> requests = new ArrayList<>();
         NodeRequests.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
-        requests.addAll(NodeProbe.requests(NodeProbe.Depth.CONNECT));
+        requests.addAll(probe.requests(NodeProbe.Depth.CONNECT));
         return timed(requests).map(replies -> {
             greeted = take(replies.subList(skip, replies.size())).complete();
             probe.introduction().ifPresent(osProcess::introduced);
@@ -326,7 +323,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private Future<Void> ask(NodeProbe.Depth depth) {
-        return timed(NodeProbe.requests(depth)).compose(replies -> {
+        return timed(probe.requests(depth)).compose(replies -> {
             take(replies);
             return depth == NodeProbe.Depth.LIGHT && probe.stale()
                     ? ask(NodeProbe.Depth.FULL)
@@ -336,7 +333,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     private Future<List<NodeReply>> timed(List<Request> requests) {
         long start = System.nanoTime();
-        if (requests.size() > NodeProbe.requests(NodeProbe.Depth.LIGHT).size()) {
+        if (requests.size() > probe.requests(NodeProbe.Depth.LIGHT).size()) {
             fullProbeAt = start;
         }
         if (!connection.isOpen()) {

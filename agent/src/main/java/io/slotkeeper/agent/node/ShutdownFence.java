@@ -23,14 +23,20 @@ final class ShutdownFence {
 
     private final NodeCommands node;
     private final NodeSettings settings;
+    private final Supplier<List<Request>> fence;
     private final NodeProcess process;
     private final Supplier<Optional<ServerProcess>> server;
     private Future<?> queued = Future.succeededFuture();
 
     ShutdownFence(
-            NodeCommands node, NodeSettings settings, NodeProcess process, Supplier<Optional<ServerProcess>> server) {
+            NodeCommands node,
+            NodeSettings settings,
+            Supplier<List<Request>> fence,
+            NodeProcess process,
+            Supplier<Optional<ServerProcess>> server) {
         this.node = node;
         this.settings = settings;
+        this.fence = fence;
         this.process = process;
         this.server = server;
     }
@@ -55,7 +61,7 @@ final class ShutdownFence {
     private boolean queueFence() {
         if (queued.isComplete()) {
             LOG.info("The node is saving its RDB before it exits; it counts as gone from now on");
-            List<Request> commands = new ArrayList<>(settings.fence());
+            List<Request> commands = new ArrayList<>(fence.get());
             commands.add(NodeRequests.of("CLIENT", "KILL", "TYPE", "normal"));
             queued = node.run(commands);
         }

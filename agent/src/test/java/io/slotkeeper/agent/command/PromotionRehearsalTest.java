@@ -2,9 +2,14 @@ package io.slotkeeper.agent.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -24,7 +29,11 @@ class PromotionRehearsalTest {
     void tellsTheNodeNothing() {
         Vertx vertx = Vertx.vertx();
         RecordingNode node = new RecordingNode();
-        assertThat(new PromotionRehearsal(vertx, node).play().succeeded()).isTrue();
+        AgentOptions options = AgentOptions.of("a1", RedisAddress.tcp("127.0.0.1", 1));
+        // The driver is never started, so it connects to nothing and calls no listener.
+        NodeDriver driver = new ClusterDriver(vertx, options, new NodeSettings(), null);
+        assertThat(new PromotionRehearsal(vertx, node, driver).play().succeeded())
+                .isTrue();
         assertThat(node.commands).containsExactly("PING");
         vertx.close();
     }

@@ -70,8 +70,8 @@ final class FailoverRun extends PromotionRun {
 
     private Optional<Moment> promoteSent = Optional.empty();
 
-    FailoverRun(LoopContext context, Leases leases, Election election, PromotionTimes times) {
-        super(context, election, times);
+    FailoverRun(LoopContext context, ShardDrivers drivers, Leases leases, Election election, PromotionTimes times) {
+        super(context, drivers, election, times);
         this.leases = leases;
         beganNanos = context.now().nanos();
         lastOrderNanos = beganNanos;
@@ -135,7 +135,7 @@ final class FailoverRun extends PromotionRun {
         NodeSight old = context.sight(former);
         noteIfGone(old);
         if (RequestChecks.canBeFenced(old) && !isFenced(old)) {
-            order(former, new Order.Fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, this::fencingEnded);
+            order(former, driver.fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, this::fencingEnded);
         } else if (mustBeKilled(old) && !isFenced(old)) {
             order(former, new Order.KillNode(old.runId()), Long.MAX_VALUE, ATTEMPT_MILLIS, this::fencingEnded);
         } else if (isHarmless(old)) {
@@ -152,18 +152,18 @@ final class FailoverRun extends PromotionRun {
         return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.isToBeKilled(old));
     }
 
-    /** Another node of the shard that accepts writes for its slots. */
+    /** Another node of the shard that accepts writes for its keys. */
     private Optional<NodeSight> pretender() {
         return context.view(shard).replicas().stream()
                 .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
                 .filter(node -> node.view()
-                        .filter(v -> v.slots().intersects(shard.slots()) && !v.fenced())
+                        .filter(v -> driver.acceptsWrites(shard, v))
                         .isPresent())
                 .findFirst();
     }
 
     private void fence(NodeSight pretender) {
-        order(pretender.node(), new Order.Fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, outcome -> {
+        order(pretender.node(), driver.fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, outcome -> {
             ordering = false;
             if (!isEnding() && outcome.done()) {
                 advance();

@@ -17,6 +17,7 @@ import io.slotkeeper.core.decide.GuardContext;
 import io.slotkeeper.core.decide.LossEstimate;
 import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.decide.SkipReason;
+import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -45,6 +46,7 @@ public final class Failovers {
     private final LoopContext context;
     private final Promotions promotions;
     private final Leases leases;
+    private final ShardDrivers drivers;
     private final PrimaryProbes soundings;
     private final FailoverPlanner planner;
     private final NoteBook notes;
@@ -58,6 +60,7 @@ public final class Failovers {
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
         this.leases = leases;
+        this.drivers = new ShardDrivers(context);
         this.soundings = new PrimaryProbes(context);
         this.promotions = promotions;
         this.planner = new FailoverPlanner(context.options().failover());
@@ -80,7 +83,8 @@ public final class Failovers {
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return;
         }
-        Optional<NodeSight> successor = UnelectedPrimary.of(context, view);
+        ShardDriver driver = drivers.of(shard);
+        Optional<NodeSight> successor = driver.unelectedPrimary(view);
         if (successor.isPresent()) {
             if (isSaidAgain(view.primary(), successor.get())) {
                 follow(view, successor.get());
@@ -88,7 +92,7 @@ public final class Failovers {
             return;
         }
         succeededSince.remove(shard.id());
-        if (Leaderless.holds(view)) {
+        if (driver.isLeaderless(view)) {
             reinstate(view);
             return;
         }
@@ -146,7 +150,7 @@ public final class Failovers {
             return;
         }
         NodeSight heir = holderOfData(view);
-        if (Leaderless.cannotTakeOver(heir)) {
+        if (!drivers.of(view.shard()).canTakeOver(heir)) {
             askOperator(view, heir);
         } else if (!retreat.isResting(view.shard())) {
             reinstate(view, heir);
@@ -217,7 +221,7 @@ public final class Failovers {
         String text = successor.name() + " is the primary of shard "
                 + view.shard().id()
                 + " without having been elected, and " + view.primary().name()
-                + " " + UnelectedPrimary.fateOfPrimary(view)
+                + " " + drivers.of(view.shard()).fateOfPrimary(view)
                 + (view.primary().isUp()
                                 && successor.view().filter(NodeView::isUnproven).isPresent()
                         ? " It has started from its disk: writes that only the other one holds may be lost."

@@ -47,6 +47,7 @@ public final class Promotions {
 
     private final LoopContext context;
     private final Leases leases;
+    private final ShardDrivers drivers;
     private final RequestChecks checks;
     private final Map<String, PromotionRun> runs = new HashMap<>();
     /** Done, but for the answer to who has asked. */
@@ -77,7 +78,8 @@ public final class Promotions {
     public Promotions(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
-        this.checks = new RequestChecks(context);
+        this.drivers = new ShardDrivers(context);
+        this.checks = new RequestChecks(context, drivers);
     }
 
     /** Not while the shard's nodes have yet to say which slots are theirs; the leader decides again when they have. */
@@ -252,8 +254,8 @@ public final class Promotions {
                 key(election),
                 Origin.ownDecision(new PromotionTimes(-1, context.now().nanos(), "", "")));
         PromotionRun run = election.kind() == ElectionKind.FAILOVER
-                ? new FailoverRun(context, leases, election, origin.times())
-                : new SwitchoverRun(context, leases, election, origin.times(), origin.timeoutMillis());
+                ? new FailoverRun(context, drivers, leases, election, origin.times())
+                : new SwitchoverRun(context, drivers, leases, election, origin.times(), origin.timeoutMillis());
         runs.put(election.shard(), run);
         return run;
     }
@@ -265,6 +267,7 @@ public final class Promotions {
         }
         context.emit(
                 new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.figures()));
+        run.driver.followNewPrimary(shardId);
         if (awaitsClients(run)) {
             rejoining.put(shardId, run);
         } else {
@@ -292,7 +295,7 @@ public final class Promotions {
         Origin origin = origins.get(key(run.election));
         boolean refuses = context.sight(run.candidate)
                 .view()
-                .filter(view -> !view.clusterOk())
+                .filter(view -> !run.driver.isServing(view))
                 .isPresent();
         return refuses
                 && origin != null

@@ -9,11 +9,11 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.ReplicaRanking;
+import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 /** Checks a {@link PromotionRequest} against the slot map and the reports. */
 final class RequestChecks {
     private final LoopContext context;
+    private final ShardDrivers drivers;
     private final NodeNames names;
 
     /** Either a refusal, or the shard and the replica to promote. */
@@ -38,8 +39,9 @@ final class RequestChecks {
         }
     }
 
-    RequestChecks(LoopContext context) {
+    RequestChecks(LoopContext context, ShardDrivers drivers) {
         this.context = context;
+        this.drivers = drivers;
         this.names = new NodeNames(context);
     }
 
@@ -200,6 +202,7 @@ final class RequestChecks {
     }
 
     private Checked choose(PromotionRequest request, ShardView view) {
+        ShardDriver driver = drivers.of(view.shard());
         long maxLag = request.kind() == ElectionKind.SWITCHOVER
                 ? context.options().failover().maxLagBytes()
                 : Long.MAX_VALUE;
@@ -212,9 +215,9 @@ final class RequestChecks {
                         && (!view.primary().isUp()
                                 || isUndecided(view)
                                 || Evidence.restartedEmpty(view)
-                                || Leaderless.holds(view)));
+                                || driver.isLeaderless(view)));
         Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
-                ? unlinked(view, replica).or(() -> forgotten(view, replica))
+                ? unlinked(view, replica).or(() -> driver.switchoverObstacle(view, replica))
                 : Optional.empty();
         Optional<NodeSight> wanted = request.to().flatMap(names::present).flatMap(to -> view.replicas().stream()
                 .filter(r -> r.id().equals(to.id()))
@@ -254,23 +257,6 @@ final class RequestChecks {
     private static boolean isEquallyFull(ShardView view, WriteObstacle ofReplica) {
         return ofReplica == WriteObstacle.MEMORY_FULL
                 && view.primary().obstacle().equals(Optional.of(ofReplica));
-    }
-
-    /** The primary would not hear of such a successor, and from Redis 7.2 on nobody would: clients would be sent to a node that is fenced. */
-    private Optional<String> forgotten(ShardView view, NodeSight replica) {
-        int known = view.primary().view().map(NodeView::knownNodes).orElse(0);
-        boolean unknown = replica.view().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
-        return unknown || context.isBanned(replica.node())
-                ? Optional.of("its primary may have forgotten it; they are introduced within a minute")
-                : Optional.empty();
-    }
-
-    private long nodesThatAreUp() {
-        return context.state().map().shards().stream()
-                .filter(shard -> shard.state() != ShardState.LOST)
-                .flatMap(Shard::nodes)
-                .filter(node -> context.sight(node).isUp())
-                .count();
     }
 
     private static Checked accepted(ShardView view, NodeSight candidate) {

@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -37,12 +38,14 @@ final class SilentCandidate {
     }
 
     private final LoopContext context;
+    private final ShardDriver driver;
     private final Shard shard;
     private final Node candidate;
     private OptionalLong probedNanos = OptionalLong.empty();
 
-    SilentCandidate(LoopContext context, Shard shard, Node candidate) {
+    SilentCandidate(LoopContext context, ShardDriver driver, Shard shard, Node candidate) {
         this.context = context;
+        this.driver = driver;
         this.shard = shard;
         this.candidate = candidate;
     }
@@ -58,7 +61,7 @@ final class SilentCandidate {
             return Verdict.OPEN;
         }
         ShardView view = context.view(shard);
-        if (view.anyNode(node -> follows(node) && hasHeardNewerClaim(view, node))) {
+        if (view.anyNode(node -> follows(node) && driver.followsNewerPrimary(view, node))) {
             return Verdict.PROMOTED;
         }
         probe();
@@ -75,16 +78,6 @@ final class SilentCandidate {
         return node.isUpAs(NodeRole.REPLICA)
                 && node.view().flatMap(NodeView::primary).equals(Optional.of(candidate.id()))
                 && !candidate.id().equals(shard.primary().id());
-    }
-
-    /** A replica may still follow the candidate from when that one was the primary: it then names the config epoch of the present one. */
-    private boolean hasHeardNewerClaim(ShardView view, NodeSight follower) {
-        long heard = follower.view().orElseThrow().configEpoch();
-        return follower.id().equals(view.primary().id())
-                || view.primary()
-                        .view()
-                        .filter(old -> old.role() == NodeRole.PRIMARY && old.configEpoch() >= heard)
-                        .isEmpty();
     }
 
     /** A primary that has started from its disk may lack what the candidate holds. */

@@ -3,6 +3,7 @@ package io.slotkeeper.core.failover;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -11,32 +12,28 @@ import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A switchover after its election was committed.
  *
  * <pre>
- * RAISING    order BumpEpoch to the candidate       done, or in vain for 3 s → PAUSING; no answer → abort
+ * PREPARING  the driver prepares the candidate      done, or in vain for 3 s → PAUSING; no answer → abort
  * PAUSING    order PauseWrites to the old primary   done → PROMOTING from its offset; else, or if the candidate holds
  *                                                   another history, whose offsets mean nothing, or the primary has
  *                                                   restarted → undo
  * PROMOTING  order Promote to the candidate         done → RESUMING; not done → undo; unknown → CHECKING; while its agent is
  *                                                   bound by a promise to a primary before → again, as long as there is time
- * RESUMING   order ResumeWrites once it is replica  ended → activate; the candidate's process is gone and the old primary has
+ * RESUMING   the driver demotes the old primary     ended → activate; the candidate's process is gone and the old primary has
  *                                                   not heard of it → return
  * CHECKING   order Report to the candidate, with the next epoch so that no delayed Promote can follow it
  *            primary → RESUMING; replica → undo; no answer → again, or when the old primary itself shows the outcome
  *            nothing heard of it for longer than its lease, or its process is gone → return; if the old primary is
  *            not there either, or has lost its data, see {@link SilentCandidate}
- * return     order Forget to the old primary; abort; order ResumeWrites
+ * return     isolate the old primary from the candidate; abort; order ResumeWrites
  * undo       order ResumeWrites at once; abort
  * </pre>
  *
- * A candidate that has the highest config epoch there is keeps it when it is promoted, and its claim might be no newer than the old primary's:
- * that one would refuse writes until the leader has seen to it. So the candidate takes a higher one before, unless others have.
- *
- * <p>No acknowledged write is lost, but those of a candidate that died or was cut off as soon as it was primary: the old primary
+ * No acknowledged write is lost, but those of a candidate that died or was cut off as soon as it was primary: the old primary
  * accepts none between the offset that the candidate waits for and its own demotion. After {@code timeoutMillis} its agent fences it unless it was resumed; the candidate's agent starts no promotion
  * later than {@link #MARGIN_MILLIS} before that, on its own clock.
  */
@@ -44,9 +41,9 @@ final class SwitchoverRun extends PromotionRun {
     /** Safety distance between the last moment for a promotion and the end of the pause. */
     static final long MARGIN_MILLIS = 50;
 
-    private static final long RAISE_AGAIN_MILLIS = 50;
-    /** Until then gossip has told the candidate of a higher epoch to go beyond. */
-    private static final long RAISE_MILLIS = 3_000;
+    private static final long PREPARE_AGAIN_MILLIS = 50;
+    /** After this time the switchover proceeds without its preparation. */
+    private static final long PREPARE_MILLIS = 3_000;
 
     private static final long CHECK_AGAIN_MILLIS = 100;
     private static final long PROMISED_AGAIN_MILLIS = 20;
@@ -57,20 +54,26 @@ final class SwitchoverRun extends PromotionRun {
     /** The old primary's process when this began: one that comes after it may have started with older data. */
     private final String formerRun;
 
-    private boolean raising;
+    private boolean preparing;
     private boolean checking;
     private boolean ordering;
     /** The old primary was told to go on before the abort. */
     private boolean resumed;
 
-    private long raisingSinceNanos;
+    private long preparingSinceNanos;
     private long pauseSentNanos;
     private long lastAttemptNanos;
     /** The order that the candidate's agent refused for a promise; to be repeated. */
     private Optional<Order> promised = Optional.empty();
 
-    SwitchoverRun(LoopContext context, Leases leases, Election election, PromotionTimes times, long timeoutMillis) {
-        super(context, election, times);
+    SwitchoverRun(
+            LoopContext context,
+            ShardDrivers drivers,
+            Leases leases,
+            Election election,
+            PromotionTimes times,
+            long timeoutMillis) {
+        super(context, drivers, election, times);
         this.leases = leases;
         this.timeoutMillis = timeoutMillis;
         this.formerRun = context.sight(former).runId();
@@ -79,34 +82,34 @@ final class SwitchoverRun extends PromotionRun {
     @Override
     void start() {
         figure("commitMicros", context.now().microsSince(times.decidedNanos()));
-        raise(context.now().nanos());
+        prepare(context.now().nanos());
     }
 
-    private void raise(long beganNanos) {
-        OptionalLong claim = context.configEpochs().highestClaim(context.now());
-        raisingSinceNanos = beganNanos;
+    private void prepare(long beganNanos) {
+        Optional<ShardDriver.Preparation> preparation = driver.prepareSwitchover();
+        preparingSinceNanos = beganNanos;
         lastAttemptNanos = context.now().nanos();
-        if (claim.isEmpty() || context.now().millisSince(beganNanos) >= RAISE_MILLIS) {
-            raising = false;
+        if (preparation.isEmpty() || context.now().millisSince(beganNanos) >= PREPARE_MILLIS) {
+            preparing = false;
             pause();
             return;
         }
         ordering = true;
-        order(candidate, new Order.BumpEpoch(claim.getAsLong()), Long.MAX_VALUE, timeoutMillis, outcome -> {
+        order(candidate, preparation.get().order(), Long.MAX_VALUE, timeoutMillis, outcome -> {
             ordering = false;
-            raising = !outcome.done() && mayBeHelped();
+            preparing = !outcome.done() && mayBeHelped();
             if (outcome.done()) {
-                context.configEpochs().isOutranked(claim.getAsLong());
+                preparation.get().onDone().run();
             }
             if (outcome.kind() == CommandOutcome.Kind.UNKNOWN) {
                 abort(AbortCode.SWITCHOVER_TIMED_OUT, outcome.text());
-            } else if (!raising) {
+            } else if (!preparing) {
                 pause();
             }
         });
     }
 
-    /** Another node can take a higher epoch first. */
+    /** A preparation that has failed may succeed later if a third node is up. */
     private boolean mayBeHelped() {
         return context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
@@ -130,8 +133,8 @@ final class SwitchoverRun extends PromotionRun {
         if (isEnding() || ordering) {
             return;
         }
-        if (raising && context.now().millisSince(lastAttemptNanos) >= RAISE_AGAIN_MILLIS) {
-            raise(raisingSinceNanos);
+        if (preparing && context.now().millisSince(lastAttemptNanos) >= PREPARE_AGAIN_MILLIS) {
+            prepare(preparingSinceNanos);
         } else if (checking && context.now().millisSince(lastAttemptNanos) >= CHECK_AGAIN_MILLIS) {
             check();
         } else if (promised.isPresent() && context.now().millisSince(lastAttemptNanos) >= PROMISED_AGAIN_MILLIS) {
@@ -206,7 +209,7 @@ final class SwitchoverRun extends PromotionRun {
 
     private void resumeWrites() {
         ordering = true;
-        order(former, new Order.ResumeWrites(true), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
+        order(former, driver.demote(candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
             figure("blockedMicros", context.now().microsSince(pauseSentNanos));
             checking = true;
             ordering = false;
@@ -223,7 +226,7 @@ final class SwitchoverRun extends PromotionRun {
         NodeSight old = context.sight(former);
         return context.sight(candidate).isGone()
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.view().filter(v -> context.ownsSlotsOf(shard, v)).isPresent()
+                && old.view().filter(v -> driver.ownsShard(shard, v)).isPresent()
                 && !hasLostItsData(old);
     }
 
@@ -258,7 +261,7 @@ final class SwitchoverRun extends PromotionRun {
     private void returnToFormer() {
         ordering = false;
         checking = true;
-        abortOnceForgotten(AbortCode.CANDIDATE_CUT_OFF, "");
+        abortOnceIsolated(AbortCode.CANDIDATE_CUT_OFF, "");
     }
 
     @Override
@@ -284,7 +287,7 @@ final class SwitchoverRun extends PromotionRun {
         long settledMillis = context.leaseOf(shard.id()).harmlessAfterNanos() / 1_000_000 + 1;
         return context.now().millisSince(pauseSentNanos) > timeoutMillis + settledMillis
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.view().filter(v -> context.ownsSlotsOf(shard, v)).isPresent()
+                && old.view().filter(v -> driver.ownsShard(shard, v)).isPresent()
                 && !(hasLostItsData(old)
                         && context.now().millisSince(pauseSentNanos) < SilentCandidate.WAIT_FOR_DATA_MILLIS);
     }

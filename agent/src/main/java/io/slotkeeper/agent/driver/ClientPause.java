@@ -1,0 +1,18 @@
+package io.slotkeeper.agent.driver;
+
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.Order;
+import io.vertx.core.Future;
+
+/** Pauses and resumes the writes of clients. The node is fenced if a pause expires before it is resumed. */
+public interface ClientPause {
+    /** Pauses writes. The outcome has the replication offset after the last acknowledged one. */
+    Future<Outcome> pause(Order.PauseWrites order, Permit permit);
+
+    /** Resumes writes. */
+    Future<Outcome> resume(Order.ResumeWrites order, Permit permit);
+
+    /** Returns the {@link System#nanoTime()} at which the last confirmed pause expires. */
+    long endsNanos();
+}

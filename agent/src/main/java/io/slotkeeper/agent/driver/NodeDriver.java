@@ -1,0 +1,59 @@
+package io.slotkeeper.agent.driver;
+
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeLostException;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.TopologyProbe;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.OrderType;
+import io.vertx.core.Future;
+import java.util.List;
+
+/**
+ * Everything that an agent does differently depending on the server's mode: probe, identity, promote, follow and fence. Guards, leases, promises,
+ * the wait for the replication stream and the sync guard are shared. The leader's counterpart is {@link io.slotkeeper.core.driver.ShardDriver}.
+ *
+ * <p>A driver serves one node, on the agent's event loop. Its futures fail with {@link NodeLostException} if the connection is lost.
+ */
+public interface NodeDriver {
+    /** Accepts the handlers of commands. */
+    interface Registry {
+        <O extends Order> void on(OrderType type, Class<O> kind, OrderHandler<O> handler);
+    }
+
+    /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
+    NodeWatch node();
+
+    /** Returns the port at which other servers talk to the node; 0 if it has none or has not answered yet. */
+    int busPort();
+
+    /** Returns the steps that make the node a primary. */
+    Promotion promotion();
+
+    /** Returns the same steps for JIT warm-up. They must use no node but the given one, which discards their commands. */
+    Promotion warmUpPromotion(WatchedNode harmless);
+
+    /** Makes the node a replica of the given primary. Repeating the command is harmless. */
+    Future<Outcome> follow(Order.Follow order, Permit permit);
+
+    /** Returns the commands that make the node reject writes. They are sent as one pipeline, and must include {@link NodeSettings#fence()}. */
+    List<Request> fence();
+
+    /**
+     * Registers the commands that exist only in this mode. The agent fails any command that has no handler.
+     *
+     * @param pause pauses the writes of clients
+     * @param unfenced executes writes in spite of a fence
+     */
+    void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced);
+
+    /** Called after every probe, and after the shared parts of the agent have seen the state. */
+    void onState(NodeState state);
+}

@@ -1,0 +1,104 @@
+package io.slotkeeper.agent.driver.cluster;
+
+import io.slotkeeper.agent.node.ClusterNodeLine;
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.ServerVersion;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.slot.SlotSet;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the node the owner of slots that nobody owns; it accepts writes soon afterwards. */
+final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
+
+    private final NodeWatch node;
+    private final ShortRejoin shortRejoin;
+
+    AssignSlotsHandler(NodeWatch node, ShortRejoin shortRejoin) {
+        this.node = node;
+        this.shortRejoin = shortRejoin;
+    }
+
+    @Override
+    public Future<Outcome> handle(SlotOrder.AssignSlots order, Permit permit) {
+        return node.refresh().compose(read -> {
+            Optional<NodeView> view = node.state().view();
+            Optional<ClusterNodesReply> nodes = node.clusterNodes();
+            if (view.isEmpty() || nodes.isEmpty()) {
+                return Future.succeededFuture(Outcome.failed(
+                        "the node cannot be used: " + node.state().problem().text()));
+            }
+            SlotSet missing = order.slots().minus(view.get().slots());
+            Optional<String> obstacle = obstacle(view.get(), nodes.get(), missing);
+            if (missing.isEmpty() || obstacle.isPresent()) {
+                return Future.succeededFuture(obstacle.map(Outcome::failed).orElse(Outcome.DONE));
+            }
+            return assign(order, missing, view.get());
+        });
+    }
+
+    private static Optional<String> obstacle(NodeView view, ClusterNodesReply nodes, SlotSet missing) {
+        if (view.role() == NodeRole.REPLICA) {
+            return Optional.of("the node is a replica; only a primary can own slots");
+        }
+        if (view.slots().isEmpty() && view.keys() > 0) {
+            return Optional.of(
+                    "the node holds " + view.keys() + " keys but owns no slots; empty it with FLUSHALL first");
+        }
+        return nodes.lines().stream()
+                .filter(line -> !line.myself() && line.slots().intersects(missing))
+                .findFirst()
+                .map(AssignSlotsHandler::taken);
+    }
+
+    private static String taken(ClusterNodeLine owner) {
+        return "node " + owner.id().abbreviated() + " owns some of these slots (" + owner.slots()
+                + "); only slots without an owner can be assigned";
+    }
+
+    private Future<Outcome> assign(SlotOrder.AssignSlots order, SlotSet missing, NodeView view) {
+        List<Request> requests = new ArrayList<>();
+        boolean epoch = view.configEpoch() == 0 && order.configEpoch() > 0;
+        if (epoch) {
+            // Refused when the node knows others already or has an epoch: then Redis settles it by itself.
+            requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(order.configEpoch())));
+        }
+        boolean ranges = ServerVersion.parse(view.serverVersion()).atLeast(7, 0);
+        requests.addAll(ranges ? addRanges(missing) : SlotCommands.inParts("ADDSLOTS", missing));
+        boolean alone = view.knownNodes() <= 1;
+        return (alone ? shortRejoin.run(requests) : node.run(requests))
+                .map(replies -> Outcome.ofReplies(replies.subList(epoch ? 1 : 0, replies.size())))
+                .compose(outcome -> node.refresh().map(read -> verified(order.slots(), outcome)));
+    }
+
+    private Outcome verified(SlotSet slots, Outcome outcome) {
+        SlotSet missing = slots.minus(node.state().view().map(NodeView::slots).orElse(SlotSet.empty()));
+        if (missing.isEmpty()) {
+            return Outcome.DONE.read();
+        }
+        return outcome.text().isEmpty()
+                ? Outcome.failed("the node does not own " + missing + " afterwards")
+                        .read()
+                : outcome.read();
+    }
+
+    private static List<Request> addRanges(SlotSet slots) {
+        List<String> words = new ArrayList<>(List.of("ADDSLOTSRANGE"));
+        slots.ranges().forEach(range -> {
+            words.add(Integer.toString(range.first()));
+            words.add(Integer.toString(range.last()));
+        });
+        return List.of(NodeRequests.of("CLUSTER", words));
+    }
+}

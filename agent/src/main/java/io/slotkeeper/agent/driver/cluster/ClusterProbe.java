@@ -1,0 +1,135 @@
+package io.slotkeeper.agent.driver.cluster;
+
+import io.slotkeeper.agent.node.ClusterNodeLine;
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.TopologyProbe;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads a node's identity and slots from {@code CLUSTER NODES}. That reply is large, so heartbeats ask only for {@code CLUSTER INFO}. */
+final class ClusterProbe implements TopologyProbe {
+    private final CopiedAddress copiedAddress = new CopiedAddress();
+    private InfoReply replication = InfoReply.parse("");
+    private InfoReply cluster = InfoReply.parse("");
+    private Optional<ClusterNodesReply> nodes = Optional.empty();
+    private Optional<Position> position = Optional.empty();
+    private String summaryAtFullProbe = "";
+
+    @Override
+    public List<Request> lightRequests() {
+        return List.of(
+                NodeRequests.of("CLUSTER", "INFO"),
+                // Only for its refusal: every server says LOADING to this, and none MASTERDOWN.
+                NodeRequests.of("CLUSTER", "COUNTKEYSINSLOT", "0"));
+    }
+
+    @Override
+    public List<Request> fullRequests() {
+        return List.of(NodeRequests.of("CLUSTER", "NODES"));
+    }
+
+    @Override
+    public Request settingsRequest() {
+        return NodeRequests.configGet("cluster-*");
+    }
+
+    @Override
+    public Optional<NodeProblem> problemOfError(NodeReply error) {
+        return error.error().contains("cluster support disabled")
+                ? Optional.of(NodeProblem.CLUSTER_DISABLED)
+                : Optional.empty();
+    }
+
+    /** Valkey in Raft mode elects primaries by itself. That problem has no name of its own, because earlier leaders could not read one. */
+    @Override
+    public Optional<NodeProblem> problemOfSettings(NodeReply settings) {
+        return "raft".equalsIgnoreCase(settings.fields().get("cluster-protocol"))
+                ? Optional.of(NodeProblem.UNSUPPORTED_VERSION)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<NodeProblem> problemOfData() {
+        return nodes.filter(all -> all.lines().size() == 1 && all.ownership().isEmpty())
+                .map(alone -> NodeProblem.DATA_WITHOUT_SLOTS);
+    }
+
+    @Override
+    public void readLight(List<NodeReply> replies, InfoReply replication) {
+        this.replication = replication;
+        cluster = InfoReply.parse(replies.get(0).text());
+    }
+
+    @Override
+    public void readFull(List<NodeReply> replies, InfoReply server, Map<String, String> settings) {
+        ClusterNodesReply all = ClusterNodesReply.parse(replies.get(0).text());
+        ClusterNodeLine self = all.myself();
+        Optional<NodeId> followed = listsClientAddresses(settings)
+                ? self.primary()
+                : copiedAddress.followed(all, replication, server.isValkey());
+        nodes = Optional.of(all);
+        position = Optional.of(new Position(
+                self.id(), followed, self.configEpoch(), self.slots(), all.digest(), all.knownNodes(), all.looseEnds()));
+        summaryAtFullProbe = summary();
+    }
+
+    /** Valkey can list nodes by the addresses for clients, which do not show where a replica must connect to its primary. */
+    private static boolean listsClientAddresses(Map<String, String> settings) {
+        return !settings.getOrDefault("cluster-announce-client-ipv4", "").isEmpty()
+                || !settings.getOrDefault("cluster-announce-client-ipv6", "").isEmpty();
+    }
+
+    @Override
+    public boolean isStale() {
+        return !summaryAtFullProbe.equals(summary());
+    }
+
+    private String summary() {
+        return String.join(
+                " ",
+                replication.text("role"),
+                replication.text("master_host"),
+                replication.text("master_port"),
+                cluster.text("cluster_state"),
+                cluster.text("cluster_slots_assigned"),
+                cluster.text("cluster_known_nodes"),
+                cluster.text("cluster_size"),
+                cluster.text("cluster_current_epoch"),
+                cluster.text("cluster_my_epoch"));
+    }
+
+    @Override
+    public Optional<Position> position() {
+        return position;
+    }
+
+    @Override
+    public boolean isServing() {
+        return cluster.text("cluster_state").equals("ok");
+    }
+
+    @Override
+    public boolean ownsKeys() {
+        return position.filter(own -> !own.slots().isEmpty()).isPresent();
+    }
+
+    @Override
+    public boolean isImporting() {
+        return position.filter(own -> own.looseEnds().openSlots().stream()
+                        .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<ClusterNodesReply> clusterNodes() {
+        return nodes;
+    }
+}

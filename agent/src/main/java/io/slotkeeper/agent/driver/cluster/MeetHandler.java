@@ -1,0 +1,141 @@
+package io.slotkeeper.agent.driver.cluster;
+
+import io.slotkeeper.agent.node.ClusterNodeLine;
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.Presence;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Introduces the node to those it does not know at their address. Done when the introductions are sent. */
+final class MeetHandler implements OrderHandler<Order.Meet> {
+    /** Both ends have shaken hands by then: each begins its part within 100 ms. */
+    private static final long HANDSHAKES_MILLIS = 250;
+
+    private final Vertx vertx;
+    private final NodeWatch node;
+    private final HostResolver resolver;
+    private final ShortRejoin shortRejoin;
+    private final Visitor visitor;
+
+    MeetHandler(Vertx vertx, NodeWatch node, HostResolver resolver, ShortRejoin shortRejoin, Visitor visitor) {
+        this.vertx = vertx;
+        this.node = node;
+        this.resolver = resolver;
+        this.shortRejoin = shortRejoin;
+        this.visitor = visitor;
+    }
+
+    @Override
+    public Future<Outcome> handle(Order.Meet order, Permit permit) {
+        return node.refresh()
+                .compose(read -> resolver.resolve(order.peers()))
+                .compose(peers -> meet(peers, permit))
+                .compose(outcome -> correctOwnAddress().otherwiseEmpty().map(outcome));
+    }
+
+    /**
+     * A server updates its own IP address only when it receives a {@code MEET}. Until then {@code CLUSTER SLOTS} sends clients to its old address.
+     * The peers that it has just met send none, so it meets itself. If that fails, the peers were introduced all the same.
+     */
+    Future<Void> correctOwnAddress() {
+        Optional<ClusterNodeLine> myself = node.clusterNodes()
+                .map(ClusterNodesReply::myself)
+                .filter(line -> !line.host().isEmpty());
+        if (myself.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return resolver.resolve(List.of(visitor.ownEndpoint(myself.get())))
+                .map(own -> own.stream()
+                        .filter(address -> !address.host().equals(myself.get().host()))
+                        .toList())
+                .compose(this::present)
+                .compose(own -> own.isEmpty()
+                        ? Future.succeededFuture()
+                        : node.run(meetRequests(own)).mapEmpty());
+    }
+
+    private Future<Outcome> meet(List<Endpoint> peers, Permit permit) {
+        ClusterNodesReply known = node.clusterNodes().orElse(new ClusterNodesReply(List.of()));
+        List<Endpoint> unknown = peers.stream()
+                .filter(peer -> known.node(peer.id())
+                        .filter(line -> isThere(line, peer))
+                        .isEmpty())
+                .toList();
+        // One that joins is alone: nothing is mixed up by whom it meets, and others wait for it.
+        return joins() ? introduce(unknown, permit) : present(unknown).compose(there -> introduce(there, permit));
+    }
+
+    /** Without those whose address is another server's by now: an introduction would make two clusters one. */
+    private Future<List<Endpoint>> present(List<Endpoint> peers) {
+        List<Future<Presence>> found = peers.stream().map(visitor::visit).toList();
+        return Future.join(found).map(all -> IntStream.range(0, peers.size())
+                .filter(i -> found.get(i).result() != Presence.ANOTHER)
+                .mapToObj(peers::get)
+                .toList());
+    }
+
+    private static List<Request> meetRequests(List<Endpoint> peers) {
+        return peers.stream()
+                .map(peer -> NodeRequests.of(
+                        "CLUSTER",
+                        "MEET",
+                        peer.host(),
+                        Integer.toString(peer.port()),
+                        Integer.toString(peer.busPort())))
+                .toList();
+    }
+
+    private Future<Outcome> introduce(List<Endpoint> peers, Permit permit) {
+        List<Request> requests = meetRequests(peers);
+        if (requests.isEmpty()) {
+            return Future.succeededFuture(Outcome.DONE);
+        }
+        if (isNewOwner()) {
+            vertx.setTimer(HANDSHAKES_MILLIS, over -> repeat(requests, permit));
+        }
+        return (joins() ? shortRejoin.run(requests) : node.run(requests)).map(Outcome::ofReplies);
+    }
+
+    /** Not when a later decision has come meanwhile: the node may be a former primary by now, which is introduced to nobody. */
+    private void repeat(List<Request> introductions, Permit permit) {
+        if (permit.refusal().isEmpty() && isNewOwner()) {
+            node.run(introductions);
+        }
+    }
+
+    /**
+     * Redis takes no slots from a handshake with a stranger, so whom the node meets would refuse its keys until their next heartbeat, for up to
+     * some seconds. It tells them once more.
+     */
+    private boolean isNewOwner() {
+        return node.state()
+                .view()
+                .filter(view -> view.keys() == 0 && !view.slots().isEmpty())
+                .isPresent();
+    }
+
+    /** It owns nothing, and would accept no write if it did. */
+    private boolean joins() {
+        return node.state()
+                .view()
+                .filter(view -> view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && !view.clusterOk())
+                .isPresent();
+    }
+
+    private static boolean isThere(ClusterNodeLine line, Endpoint peer) {
+        return line.myself()
+                || (line.known() && line.port() == peer.port() && line.host().equals(peer.host()));
+    }
+}

@@ -1,0 +1,105 @@
+package io.slotkeeper.agent.driver.cluster;
+
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.Order;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes the node out of its cluster. Data that might be the only copy stays: a primary with keys is left as it is. */
+final class RetireHandler implements OrderHandler<Order.Retire> {
+
+    private static final List<Request> ERASE = List.of(
+            NodeRequests.of("FUNCTION", "FLUSH"),
+            NodeRequests.of("FLUSHALL"),
+            NodeRequests.of("SAVE"),
+            NodeRequests.of("INFO", "memory"));
+
+    private final NodeWatch node;
+    private final NodeCommands unfenced;
+
+    RetireHandler(NodeWatch node, NodeCommands unfenced) {
+        this.node = node;
+        this.unfenced = unfenced;
+    }
+
+    @Override
+    public Future<Outcome> handle(Order.Retire order, Permit permit) {
+        return node.refresh().compose(read -> {
+            Optional<NodeView> view = node.state().view();
+            if (view.isEmpty()) {
+                return refused(
+                        "the node cannot be used: " + node.state().problem().text());
+            }
+            if (isAlone(view.get())) {
+                return erase();
+            }
+            boolean primary = view.get().role() == NodeRole.PRIMARY;
+            if (primary && !view.get().slots().isEmpty()) {
+                return refused("the node owns slots " + view.get().slots());
+            }
+            if (primary && view.get().keys() > 0) {
+                return refused("the node is a primary and holds " + view.get().keys()
+                        + " keys; look at them, and delete them with FLUSHALL if nobody needs them"
+                        + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
+            }
+            return reset();
+        });
+    }
+
+    private Future<Outcome> reset() {
+        return node.runAndRead(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
+                .compose(replies ->
+                        node.state().view().filter(RetireHandler::isAlone).isPresent()
+                                ? erase()
+                                : Future.succeededFuture(
+                                        Outcome.ofReplies(replies).read()));
+    }
+
+    /**
+     * A reset empties the memory only. As the primary of another shard the node would add to its old append-only file, or start from its old dump:
+     * keys would be back that were deleted long ago, and old values.
+     */
+    private Future<Outcome> erase() {
+        return unfenced.run(ERASE).map(replies -> {
+            List<String> left = new ArrayList<>();
+            // Redis 6.2 has no functions, and refuses the command.
+            if (replies.get(0).isError()
+                    && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
+                left.add("it keeps its functions (FUNCTION FLUSH: "
+                        + replies.get(0).error() + ")");
+            }
+            if (replies.get(1).isError()) {
+                left.add("its AOF may still hold keys (FLUSHALL: "
+                        + replies.get(1).error() + ")");
+            }
+            if (replies.get(2).isError()) {
+                left.add("its RDB file may still hold keys (SAVE: "
+                        + replies.get(2).error() + ")");
+            }
+            return left.isEmpty()
+                    ? Outcome.DONE.read()
+                    : Outcome.failed(String.join(", and ", left)
+                                    + "; stop the node and delete its data files before it is used again")
+                            .read();
+        });
+    }
+
+    private static boolean isAlone(NodeView view) {
+        return view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && view.keys() == 0 && view.knownNodes() <= 1;
+    }
+
+    private static Future<Outcome> refused(String why) {
+        return Future.succeededFuture(Outcome.failed(why).read());
+    }
+}

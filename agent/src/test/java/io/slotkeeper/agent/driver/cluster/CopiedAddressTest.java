@@ -1,0 +1,45 @@
+package io.slotkeeper.agent.driver.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.core.map.NodeId;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which primary a replica follows, by what CLUSTER NODES and INFO say of its address. */
+class CopiedAddressTest {
+    private static final String PRIMARY = "a".repeat(40);
+
+    private final CopiedAddress address = new CopiedAddress();
+
+    /** The list names the port that suits the connection, or none over a unix socket; replication may use the one with TLS. */
+    @ParameterizedTest
+    @CsvSource({"0, 21651", "21501, 21601", "21651, 21651"})
+    void aNodeWithTwoPortsIsOneNode(int listed, int copied) {
+        assertThat(followed(listed, copied, "down")).as("nothing is known yet").isPresent();
+        assertThat(followed(listed, copied, "up")).isPresent();
+        assertThat(followed(listed, copied, "down")).isPresent();
+    }
+
+    @Test
+    void aReplicaThatLooksForItsPrimaryAtTheFormerPortFollowsNone() {
+        assertThat(followed(21501, 21601, "up")).isPresent();
+        assertThat(followed(21502, 21601, "down")).isEmpty();
+        assertThat(followed(21502, 21602, "up")).isPresent();
+    }
+
+    private Optional<NodeId> followed(int listed, int copied, String link) {
+        ClusterNodesReply nodes = ClusterNodesReply.parse(PRIMARY + " 127.0.0.1:" + listed
+                + "@31651 master,nofailover - 0 0 1 connected 0-16383\n" + "b".repeat(40) + " 127.0.0.1:" + listed
+                + "@31652 myself,slave,nofailover " + PRIMARY + " 0 0 1 connected\n");
+        return address.followed(
+                nodes,
+                InfoReply.parse("role:slave\nmaster_host:127.0.0.1\nmaster_port:" + copied + "\nmaster_link_status:"
+                        + link + "\n"),
+                false);
+    }
+}
