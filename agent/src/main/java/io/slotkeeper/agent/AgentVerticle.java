@@ -84,7 +84,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
         acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
         firstAck = new FirstAck(new SideConnection(vertx, options));
-        guard = new LeaseGuard(vertx, options.serving(), node, settings, data.memory());
+        guard = new LeaseGuard(vertx, options.serving(), driver, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
         heartbeats = new HeartbeatSender(

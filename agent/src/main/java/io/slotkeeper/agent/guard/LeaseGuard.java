@@ -2,6 +2,7 @@ package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.agent.command.Guardian;
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -55,6 +56,7 @@ public final class LeaseGuard implements Guardian {
     private static final long HELD_UP_MILLIS = 20;
 
     private final Vertx vertx;
+    private final NodeDriver driver;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final DataMemory data;
@@ -82,9 +84,10 @@ public final class LeaseGuard implements Guardian {
      *
      * @param serving where other agents reach this one
      */
-    public LeaseGuard(Vertx vertx, AgentEndpoints serving, NodeWatch node, NodeSettings settings, DataMemory data) {
+    public LeaseGuard(Vertx vertx, AgentEndpoints serving, NodeDriver driver, NodeSettings settings, DataMemory data) {
         this.vertx = vertx;
-        this.node = node;
+        this.driver = driver;
+        this.node = driver.node();
         this.settings = settings;
         this.data = data;
         this.endorsements = new Endorsements(vertx, serving);
@@ -301,7 +304,7 @@ public final class LeaseGuard implements Guardian {
     }
 
     private void fence() {
-        node.runAndRead(settings.fence())
+        node.runAndRead(driver.fence())
                 .map(replies -> replies.stream().noneMatch(NodeReply::isError))
                 .otherwise(false)
                 .onSuccess(done -> {
@@ -321,7 +324,7 @@ public final class LeaseGuard implements Guardian {
 
     private void refence() {
         LOG.warn("Somebody has lifted the node's fence. It is set again, since another node may serve its slots");
-        node.runAndRead(settings.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
+        node.runAndRead(driver.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
     }
 
     private void unfence() {

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.redis;
 
-import io.slotkeeper.core.decide.Takeover;
+import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;

@@ -11,7 +11,7 @@ import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotCommands;
-import io.slotkeeper.core.decide.Takeover;
+import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotCommands;
-import io.slotkeeper.core.decide.Takeover;
+import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;

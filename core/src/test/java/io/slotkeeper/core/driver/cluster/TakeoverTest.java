@@ -1,4 +1,4 @@
-package io.slotkeeper.core.decide;
+package io.slotkeeper.core.driver.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

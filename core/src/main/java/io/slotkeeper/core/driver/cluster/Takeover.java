@@ -1,4 +1,4 @@
-package io.slotkeeper.core.decide;
+package io.slotkeeper.core.driver.cluster;
 
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotMark;
