@@ -1106,7 +1106,7 @@ components:
     NodeStatus:
       type: object
       description: What is null is not known, as the node has not been heard of or does not answer
-      required: [id, host, port, zone, agent, shard, role, process, agentAlive, reportAgeMillis, lagBytes,
+      required: [id, host, port, zone, agent, shard, role, process, agentAlive, membership, reportAgeMillis, lagBytes,
         drained, serverVersion, offset, keys, linkUp, load, problem, problemText, note]
       properties:
         id: {type: [string, 'null'], pattern: '^[0-9a-f]{40}$'}
@@ -1118,6 +1118,10 @@ components:
         role: {type: string, enum: [primary, replica, spare, unusable]}
         process: {type: string, enum: [unknown, up, loading, gone, silent, busy, hung]}
         agentAlive: {type: boolean}
+        membership:
+          type: string
+          enum: [joined, left, unknown]
+          description: The agent's membership as this coordinator sees it; unknown if it has not been a member since the coordinator started
         reportAgeMillis: {type: integer, format: int64, minimum: -1, description: -1 when there was no report}
         lagBytes: {type: integer, format: int64, minimum: -1, description: -1 when unknown}
         drained: {type: boolean, description: 'About to be restarted by somebody, and not promoted until then'}

@@ -22,17 +22,20 @@ import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.ConsensusOptions;
 import io.slotkeeper.coordinator.consensus.KnownGroup;
 import io.slotkeeper.coordinator.consensus.RatisConsensusLog;
+import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.control.Control;
 import io.slotkeeper.coordinator.group.CoordinatorGroup;
 import io.slotkeeper.coordinator.group.Enrolment;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.group.KnownSeeds;
 import io.slotkeeper.coordinator.group.Neighbours;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.topology.TopologyPort;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.record.RecordType;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -44,6 +47,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +62,7 @@ public final class Coordinator {
     private static final int HTTP_EVENT_LOOPS = 2;
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_POLL_MILLIS = 20;
+    private static final long PRUNE_MEMBERS_MILLIS = 60_000;
     /** Name of a Raft group of one; larger ones draw theirs. */
     private static final String GROUP = "slotkeeper";
 
@@ -203,6 +208,7 @@ public final class Coordinator {
                 new Notifications(options.notifications(), consensus::state, control::leads, registry);
         parts.addImmediate(notifications::close);
         KnownSeeds.keep(bus, options.dataDir());
+        MemberStates memberStates = trackMembers(bus, consensus);
         Enrolment enrolment = new Enrolment(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
@@ -210,7 +216,7 @@ public final class Coordinator {
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
-                        new ApiServices(control, publisher, registry, access, view, enrolment),
+                        new ApiServices(control, publisher, registry, access, view, enrolment, memberStates),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {
                     http = api;
@@ -227,6 +233,25 @@ public final class Coordinator {
                         access.isEncrypted() ? "https" : "http",
                         options.host(),
                         httpPort()));
+    }
+
+    private MemberStates trackMembers(ClusterBus bus, ConsensusLog consensus) {
+        MemberStates states = new MemberStates(registry);
+        states.follow(bus, self());
+        long timer = bus.vertx()
+                .setPeriodic(
+                        PRUNE_MEMBERS_MILLIS,
+                        due -> states.retain(
+                                consensus.state().nodes().values().stream()
+                                        .map(Node::agent)
+                                        .collect(Collectors.toSet()),
+                                consensus.voters().stream().map(Voter::id).collect(Collectors.toSet())));
+        parts.addImmediate(() -> bus.vertx().cancelTimer(timer));
+        return states;
+    }
+
+    private BusMember self() {
+        return new BusMember(options.id(), BusMember.Role.COORDINATOR, options.zone());
     }
 
     private void guard(Access opened) {
@@ -299,7 +324,7 @@ public final class Coordinator {
 
     private BusOptions busOptions() {
         return new BusOptions(
-                new BusMember(options.id(), BusMember.Role.COORDINATOR, options.zone()),
+                self(),
                 options.host(),
                 options.clusterPort(),
                 KnownSeeds.with(options.seeds(), options.dataDir()),

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.load.ClusterLoad;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.FrameEncoder;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -65,7 +66,7 @@ public final class ApiJson {
         return json;
     }
 
-    static ObjectNode node(NodeStatus status, ClusterLoad load) {
+    static ObjectNode node(NodeStatus status, ClusterLoad load, MemberStates members) {
         ObjectNode json = JSON.objectNode();
         json.put("id", status.node().map(node -> node.id().hex()).orElse(null));
         json.put("host", status.node().map(node -> node.host()).orElse(null));
@@ -76,6 +77,7 @@ public final class ApiJson {
                 .put("role", status.role())
                 .put("process", status.process().name().toLowerCase(Locale.ROOT))
                 .put("agentAlive", status.agentAlive())
+                .put("membership", members.ofAgent(status.agent()).name().toLowerCase(Locale.ROOT))
                 .put("reportAgeMillis", status.reportAgeMillis())
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained());
@@ -98,9 +100,9 @@ public final class ApiJson {
         return json;
     }
 
-    static ArrayNode nodes(List<NodeStatus> nodes, ClusterLoad load) {
+    static ArrayNode nodes(List<NodeStatus> nodes, ClusterLoad load, MemberStates members) {
         ArrayNode array = JSON.arrayNode();
-        nodes.forEach(node -> array.add(node(node, load)));
+        nodes.forEach(node -> array.add(node(node, load, members)));
         return array;
     }
 
@@ -116,9 +118,9 @@ public final class ApiJson {
                 .findFirst();
     }
 
-    static ObjectNode status(CoordinatorOperations operations, ClusterOverview overview) {
+    static ObjectNode status(CoordinatorOperations operations, ClusterOverview overview, MemberStates members) {
         ObjectNode json = summary(operations, overview);
-        json.set("nodes", nodes(overview.nodes(), operations.load()));
+        json.set("nodes", nodes(overview.nodes(), operations.load(), members));
         json.set("shards", shards(operations.state(), overview));
         return json;
     }

@@ -4,6 +4,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.GroupOperations;
 import io.slotkeeper.coordinator.group.GroupView;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import java.util.Objects;
 
@@ -16,6 +17,7 @@ import java.util.Objects;
  * @param access who may use it, and how connections are encrypted
  * @param group the coordinators that people can turn to
  * @param groupOperations who changes that group
+ * @param memberStates which agents are members
  */
 public record ApiServices(
         CoordinatorOperations operations,
@@ -23,7 +25,8 @@ public record ApiServices(
         PrometheusMeterRegistry registry,
         Access access,
         GroupView group,
-        GroupOperations groupOperations) {
+        GroupOperations groupOperations,
+        MemberStates memberStates) {
     public ApiServices {
         Objects.requireNonNull(operations);
         Objects.requireNonNull(publisher);
@@ -31,5 +34,6 @@ public record ApiServices(
         Objects.requireNonNull(access);
         Objects.requireNonNull(group);
         Objects.requireNonNull(groupOperations);
+        Objects.requireNonNull(memberStates);
     }
 }

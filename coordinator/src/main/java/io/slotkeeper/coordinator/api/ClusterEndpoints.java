@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
@@ -19,10 +20,12 @@ final class ClusterEndpoints {
 
     private final CoordinatorOperations operations;
     private final MembersJson members;
+    private final MemberStates memberStates;
 
     ClusterEndpoints(ApiServices services) {
         this.operations = services.operations();
         this.members = new MembersJson(services);
+        this.memberStates = services.memberStates();
     }
 
     List<RestOperation> endpoints() {
@@ -57,7 +60,7 @@ final class ClusterEndpoints {
 
     private void nodes(RoutingContext ctx) {
         Responses.json(ctx, operations.overview(), overview -> ApiJson.object()
-                .set("nodes", ApiJson.nodes(overview.nodes(), operations.load())));
+                .set("nodes", ApiJson.nodes(overview.nodes(), operations.load(), memberStates)));
     }
 
     private void node(RoutingContext ctx) {
@@ -69,7 +72,7 @@ final class ClusterEndpoints {
         return overview.nodes().stream()
                 .filter(status -> isNamed(status, wanted))
                 .findFirst()
-                .map(status -> ApiJson.node(status, operations.load()))
+                .map(status -> ApiJson.node(status, operations.load(), memberStates))
                 .orElseThrow(() -> new ApiException(
                         RefusalCode.UNKNOWN_NODE,
                         "there is no node or agent '" + wanted + "'; give a node id of 40 digits or an agent's name,"
@@ -97,7 +100,7 @@ final class ClusterEndpoints {
 
     private void status(RoutingContext ctx) {
         Responses.json(
-                ctx, operations.overview(), overview -> members.addTo(ApiJson.status(operations, overview), ctx));
+                ctx, operations.overview(), overview -> members.addTo(ApiJson.status(operations, overview, memberStates), ctx));
     }
 
     private void trends(RoutingContext ctx) {

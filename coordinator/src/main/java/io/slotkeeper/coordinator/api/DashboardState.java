@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.NodeLoad;
@@ -60,6 +61,7 @@ final class DashboardState {
 
     private final CoordinatorOperations operations;
     private final MembersJson members;
+    private final MemberStates memberStates;
     private long version = -1;
     private long entry = -1;
     private long sinceNanos;
@@ -72,6 +74,7 @@ final class DashboardState {
     DashboardState(ApiServices services) {
         operations = services.operations();
         members = new MembersJson(services);
+        memberStates = services.memberStates();
     }
 
     void answer(RoutingContext ctx) {
@@ -109,7 +112,7 @@ final class DashboardState {
     }
 
     private Picture draw(ClusterOverview overview) {
-        ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations.load());
+        ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations.load(), memberStates);
         nodes.forEach(node -> ((ObjectNode) node).retain(OF_NODES));
         ArrayNode shards = ApiJson.shards(operations.state(), overview);
         shards.forEach(shard -> ((ObjectNode) shard).retain(OF_SHARDS));

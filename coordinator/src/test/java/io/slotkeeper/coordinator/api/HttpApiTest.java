@@ -297,7 +297,7 @@ class HttpApiTest {
         assertThatThrownBy(() -> RunningApi.await(HttpApi.start(
                         api.vertx,
                         new ApiServices(
-                                api.operations, api.publisher, api.registry, api.access, api.group, new FakeGroup()),
+                                api.operations, api.publisher, api.registry, api.access, api.group, new FakeGroup(), api.memberStates),
                         new HttpApiOptions("127.0.0.1", taken, 1))))
                 .cause()
                 .cause()

@@ -6,6 +6,7 @@ import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.group.GroupView;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.vertx.core.Future;
@@ -36,6 +37,7 @@ public final class RunningApi implements AutoCloseable {
     public final Access access;
     public final GroupView group = new GroupView(List.of(new Voter("c1", "127.0.0.1:1")));
     public final HttpApi http;
+    final MemberStates memberStates = new MemberStates(registry);
     final FakeGroup enrolment = new FakeGroup();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -49,7 +51,7 @@ public final class RunningApi implements AutoCloseable {
         access = await(Access.open(vertx, options));
         http = await(HttpApi.start(
                 vertx,
-                new ApiServices(operations, publisher, registry, access, group, enrolment),
+                new ApiServices(operations, publisher, registry, access, group, enrolment, memberStates),
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 
