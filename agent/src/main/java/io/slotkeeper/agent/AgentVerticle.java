@@ -13,6 +13,7 @@ import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
 import io.slotkeeper.agent.lineage.DataWatch;
+import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.FirstAck;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
@@ -48,6 +49,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private volatile NodeState lastState;
     private NodeDriver driver;
     private NodeWatch node;
+    private ClientConnection client;
     private DataWatch data;
     private ReplicaAcks acks;
     private FirstAck firstAck;
@@ -91,11 +93,15 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 vertx, lines, node, reporter, options.timing().heartbeat().toMillis(), guard, metrics::heartbeat);
         outside = new OutsideTeller(vertx, lines, node, options);
         // A server keeps who loads functions waiting while writes are paused: no order may stand behind that.
-        declared = new DeclaredKeeper(new SideConnection(vertx, options), options.credentials());
+        client = new ClientConnection(vertx, options);
+        declared = new DeclaredKeeper(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(vertx, lines, options, node, settings, this::identity, declared);
         channel = new SlotChannel(vertx, lines, new SideConnection(vertx, options), options.name());
         load = new LoadReporter(
-                vertx, node, figures -> lines.send(AddressNames.LOADS, new NodeLoad(options.name(), figures).encode()));
+                vertx,
+                node,
+                client,
+                figures -> lines.send(AddressNames.LOADS, new NodeLoad(options.name(), figures).encode()));
         executor = new CommandExecutor(
                 vertx,
                 options,
@@ -131,6 +137,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         heartbeats.stop();
 
         load.stop();
+        client.close();
         executor.stop();
         return guard.stop()
                 .eventually(conditions::stop)

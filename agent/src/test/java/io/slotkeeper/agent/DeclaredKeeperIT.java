@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.order.Outcome;
@@ -32,8 +33,10 @@ class DeclaredKeeperIT {
     private final AgentHarness harness =
             AgentHarness.of(AgentHarness.serverOrSkip("Redis 7", server -> server.major() >= 7), 1);
     private final Context context = harness.vertx.getOrCreateContext();
-    private final DeclaredKeeper keeper =
-            new DeclaredKeeper(new SideConnection(harness.vertx, harness.options(0)), Optional.empty());
+    private final DeclaredKeeper keeper = new DeclaredKeeper(
+            new ClientConnection(harness.vertx, harness.options(0)),
+            new SideConnection(harness.vertx, harness.options(0)),
+            Optional.empty());
 
     @BeforeEach
     void showTheNode() {

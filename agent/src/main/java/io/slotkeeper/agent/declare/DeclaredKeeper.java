@@ -40,6 +40,7 @@ public final class DeclaredKeeper {
                     + " those that it has by CONFIG SET appendonly yes";
 
     private final NodeCommands node;
+    private final NodeCommands bounded;
     private final Optional<Credentials> credentials;
     private Declared declared = Declared.NONE;
     /** Of what was put in force: the declared value, and what the node says of it since; empty for a user that is not there. */
@@ -55,8 +56,14 @@ public final class DeclaredKeeper {
 
     private record Kept(String declared, String said) {}
 
-    public DeclaredKeeper(NodeCommands node, Optional<Credentials> credentials) {
+    /**
+     * Sends nothing yet.
+     *
+     * @param bounded a connection that limits the size of replies, for the code of all libraries: undeclared ones can exceed the agent's heap
+     */
+    public DeclaredKeeper(NodeCommands node, NodeCommands bounded, Optional<Credentials> credentials) {
         this.node = new ServingNode(node);
+        this.bounded = new ServingNode(bounded);
         this.credentials = credentials;
     }
 
@@ -187,7 +194,8 @@ public final class DeclaredKeeper {
 
     /** What the node has now for the names that are declared. */
     private Future<Said> say(Declared wanted) {
-        return node.run(Said.questions(wanted)).map(replies -> Said.of(wanted, replies));
+        NodeCommands connection = Said.hasFunctions(wanted) ? bounded : node;
+        return connection.run(Said.questions(wanted)).map(replies -> Said.of(wanted, replies));
     }
 
     /** Changes what differs; returns what was refused, by name. */

@@ -42,7 +42,7 @@ final class Said {
         return questions;
     }
 
-    private static boolean hasFunctions(Declared wanted) {
+    static boolean hasFunctions(Declared wanted) {
         return wanted.values().keySet().stream().anyMatch(name -> name.startsWith(Declared.FUNCTION));
     }
 

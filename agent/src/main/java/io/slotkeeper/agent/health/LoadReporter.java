@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -27,8 +28,8 @@ public final class LoadReporter {
             NodeRequests.of("INFO", "stats"),
             NodeRequests.of("INFO", "commandstats"),
             NodeRequests.INFO_REPLICATION);
-    /** Connections of the agent: for its probes, and for what it keeps in the data. */
-    private static final long OWN_CONNECTIONS = 2;
+    /** Connections of the agent: for its probes, for what it keeps in the data, and for these statistics. */
+    private static final long OWN_CONNECTIONS = 3;
 
     private static final Pattern CALLS =
             Pattern.compile("(?m)^cmdstat_([a-z0-9_.-]+)(?:\\|[^:]+)?:calls=([0-9]{1,18}),");
@@ -52,6 +53,7 @@ public final class LoadReporter {
 
     private final Vertx vertx;
     private final NodeWatch node;
+    private final NodeCommands connection;
     private final Consumer<Map<String, Long>> tell;
     private Optional<Counters> before = Optional.empty();
     private long slowestNanos;
@@ -66,9 +68,10 @@ public final class LoadReporter {
     private record Counters(long atNanos, long commands, long evictions) {}
 
     /** @param tell gets the figures of {@link NodeLoad} */
-    public LoadReporter(Vertx vertx, NodeWatch node, Consumer<Map<String, Long>> tell) {
+    public LoadReporter(Vertx vertx, NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> tell) {
         this.vertx = vertx;
         this.node = node;
+        this.connection = connection;
         this.tell = tell;
     }
 
@@ -92,7 +95,7 @@ public final class LoadReporter {
             return;
         }
         asking = true;
-        node.run(QUESTIONS).onSuccess(this::answered).onComplete(done -> asking = false);
+        connection.run(QUESTIONS).onSuccess(this::answered).onComplete(done -> asking = false);
     }
 
     private void answered(List<NodeReply> replies) {

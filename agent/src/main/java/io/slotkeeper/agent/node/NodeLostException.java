@@ -19,7 +19,11 @@ public final class NodeLostException extends RuntimeException {
     }
 
     static NodeLostException unconnected(RedisAddress address) {
-        return new NodeLostException(false, "there is no connection to the node at " + address);
+        return unconnected(address, null);
+    }
+
+    static NodeLostException unconnected(RedisAddress address, Throwable cause) {
+        return new NodeLostException(false, "there is no connection to the node at " + address, cause);
     }
 
     /** @param cause null when it was closed */

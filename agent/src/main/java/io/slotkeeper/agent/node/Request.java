@@ -1,7 +1,13 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.resp.RespReader;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A command to a node, encoded as it is built. Once it has all its arguments it may be sent any number of times, by any thread. */
 public final class Request {
@@ -59,6 +65,20 @@ public final class Request {
     /** Its words as they are sent. */
     RespWriter words() {
         return words;
+    }
+
+    /** Returns the words after the command's name. */
+    List<byte[]> arguments() {
+        RespReader reader = new RespReader(new ByteArrayInputStream(words.array(), 0, words.length()), command);
+        List<byte[]> all = new ArrayList<>();
+        try {
+            while (all.size() < count) {
+                all.add(reader.read().bytes());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the encoding of " + command + " is malformed", e);
+        }
+        return all.subList(1, count);
     }
 
     /** The command's name alone: an argument may be a password. */

@@ -1,0 +1,132 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.bus.line.TimeLimit;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.redis.client.ProtocolVersion;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.RedisOptions;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A connection of the Vert.x Redis Client to the agent's node, for users, settings, functions and statistics. It is opened on demand. The commands
+ * of one call use one connection and are never sent again, so a restart of the server fails the call. Runs on the agent's event loop.
+ *
+ * <p>The client gets no credentials, so that no URI or option can reveal them. This class sends {@code AUTH} itself, with the current password.
+ */
+public final class ClientConnection implements NodeCommands {
+    /** Several times the number of declarations. */
+    private static final int MAX_PENDING_COMMANDS = 4096;
+
+    private final Vertx vertx;
+    private final AgentOptions options;
+    private final RedisOptions clientOptions;
+    private Optional<Session> session = Optional.empty();
+
+    /** Opens nothing yet. */
+    public ClientConnection(Vertx vertx, AgentOptions options) {
+        this.vertx = vertx;
+        this.options = options;
+        // The handshake is HELLO 2. The alternative, PING, fails while the server is busy or its default user has no rights.
+        this.clientOptions = new RedisOptions()
+                .setPreferredProtocolVersion(ProtocolVersion.RESP2)
+                .setMaxWaitingHandlers(MAX_PENDING_COMMANDS)
+                .setMaxPoolSize(1)
+                .setPoolCleanerInterval(-1);
+        ClientMessages.load();
+    }
+
+    @Override
+    public Future<List<NodeReply>> run(List<Request> requests) {
+        if (session.isEmpty() || session.get().closed) {
+            session = Optional.of(new Session());
+        }
+        Session current = session.get();
+        // A slow attempt continues for the next caller.
+        return TimeLimit.within(vertx, options.timing().connectTimeout().toMillis(), current.ready)
+                .recover(failure -> Future.failedFuture(NodeLostException.unconnected(options.redis(), failure)))
+                .compose(connection -> current.send(connection, requests));
+    }
+
+    /** Closes the connection; the next use opens another. */
+    public void close() {
+        session.ifPresent(Session::close);
+    }
+
+    private boolean isEncrypted() {
+        return options.tls().isPresent() && !options.redis().isUnix();
+    }
+
+    private Redis newClient(String endpoint) {
+        NetClientOptions net = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int)
+                options.timing().connectTimeout().toMillis());
+        return Redis.createClient(
+                vertx,
+                new RedisOptions(clientOptions)
+                        .setConnectionString(endpoint)
+                        .setNetClientOptions(
+                                isEncrypted() ? options.tls().orElseThrow().secure(net) : net));
+    }
+
+    /** One connection. It has its own client, because a client reads the certificates only once. */
+    private final class Session {
+        final Future<RedisConnection> ready;
+        boolean closed;
+        private Optional<Redis> client = Optional.empty();
+        private boolean loginRefused;
+
+        Session() {
+            Future<RedisConnection> opened = ClientEndpoint.of(vertx, options.redis(), isEncrypted())
+                    .compose(this::connect)
+                    .compose(connection -> {
+                        connection.endHandler(end -> close()).exceptionHandler(failure -> close());
+                        return logIn(connection).map(connection);
+                    });
+            ready = TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), opened)
+                    .onFailure(failure -> close());
+        }
+
+        private Future<RedisConnection> connect(String endpoint) {
+            if (closed) {
+                return Future.failedFuture("closed while its address was resolved");
+            }
+            client = Optional.of(newClient(endpoint));
+            return client.get().connect();
+        }
+
+        private Future<?> logIn(RedisConnection connection) {
+            return NodeRequests.login(options.credentials())
+                    .map(login -> ClientMessages.exchange(connection, login)
+                            .onSuccess(reply -> loginRefused = reply.isError("WRONGPASS")))
+                    .orElse(Future.succeededFuture());
+        }
+
+        /** Does not use the client's batch, which discards all replies if one is an error. */
+        Future<List<NodeReply>> send(RedisConnection connection, List<Request> requests) {
+            if (loginRefused) {
+                // The server may know the password by now, or the agent may have a new one.
+                logIn(connection);
+            }
+            List<Future<NodeReply>> replies = requests.stream()
+                    .map(request -> ClientMessages.exchange(connection, request))
+                    .toList();
+            return TimeLimit.within(vertx, NodeWatch.LONGEST_VALUE_MILLIS, Future.all(replies))
+                    .map(all -> all.<NodeReply>list())
+                    .recover(failure -> {
+                        close();
+                        return Future.failedFuture(NodeLostException.broken(options.redis(), failure));
+                    });
+        }
+
+        void close() {
+            if (!closed) {
+                closed = true;
+                client.ifPresent(Redis::close);
+            }
+        }
+    }
+}
