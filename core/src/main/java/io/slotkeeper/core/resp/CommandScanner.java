@@ -5,22 +5,15 @@ package io.slotkeeper.core.resp;
  * them: a word may be larger than the memory. For one connection and one thread.
  */
 public final class CommandScanner {
-    /** Longer than any length that Redis takes. */
-    private static final int DIGITS = 12;
+    /** Enough for any length. */
+    private static final int MAX_LINE_BYTES = 16;
 
+    private final RespParser parser = new RespParser(MAX_LINE_BYTES);
     private final Listener listener;
     private int wordsLeft;
     private int index;
-    /** After a word its line break follows. */
-    private boolean lineBreakDue;
-
-    /** First character of the line that is being read, 0 before it. */
-    private int sign;
-
-    private long number;
-    private int digits;
-    /** Of the word that is being read, -1 between words. */
-    private long bytesLeft = -1;
+    private boolean inCommand;
+    private boolean inWord;
 
     /** Hears of commands in the order of their bytes. */
     public interface Listener {
@@ -55,14 +48,16 @@ public final class CommandScanner {
     public int scan(byte[] bytes, int from) {
         int at = from;
         do {
-            at = bytesLeft >= 0 ? scanWord(bytes, at) : scanLine(bytes, at);
+            int start = at;
+            at = parser.parse(bytes, at);
+            onToken(bytes, start, at);
         } while (at < bytes.length && !isBetweenCommands());
         return at;
     }
 
     /** Whether the last byte ended a command, so that another may follow it. */
     public boolean isBetweenCommands() {
-        return wordsLeft == 0 && bytesLeft < 0 && sign == 0 && !lineBreakDue;
+        return !inCommand;
     }
 
     /** How many words of the command are still to begin. */
@@ -70,72 +65,58 @@ public final class CommandScanner {
         return wordsLeft;
     }
 
-    private int scanLine(byte[] bytes, int from) {
-        int at = from;
-        while (at < bytes.length) {
-            int c = bytes[at++];
-            if (c == '\n') {
-                takeLine();
-                return at;
+    private void onToken(byte[] bytes, int from, int to) {
+        switch (parser.token()) {
+            case LINE -> onLine();
+            case BULK_PART -> {
+                listener.part(bytes, from, to - from);
+                endWordIfComplete();
             }
-            if (c != '\r') {
-                takeCharacter(c);
+            case BULK_END -> {
+                inWord = false;
+                inCommand = wordsLeft > 0;
+                if (!inCommand) {
+                    listener.commandEnds();
+                }
             }
-        }
-        return at;
-    }
-
-    private void takeCharacter(int c) {
-        if (sign == 0 && !lineBreakDue) {
-            sign = c;
-        } else if (sign != 0 && c >= '0' && c <= '9' && digits < DIGITS) {
-            number = 10 * number + (c - '0');
-            digits++;
-        } else {
-            throw new IllegalArgumentException("the byte " + c + " stands where a length should");
+            case NONE, BLANK -> {
+                if (!inWord && parser.kind() != 0) {
+                    requireExpectedKind();
+                    inCommand = true;
+                }
+            }
         }
     }
 
-    private void takeLine() {
-        if (lineBreakDue) {
-            lineBreakDue = false;
-            if (wordsLeft == 0) {
-                listener.commandEnds();
-            }
-            return;
+    private void onLine() {
+        requireExpectedKind();
+        long length = parser.length();
+        if (length < 0 || (wordsLeft == 0 && length > Integer.MAX_VALUE)) {
+            throw new IllegalArgumentException("'" + parser.kind() + length + "' begins no command");
         }
-        if (sign == '*' && digits > 0 && wordsLeft == 0 && number <= Integer.MAX_VALUE) {
-            wordsLeft = (int) number;
+        if (wordsLeft == 0) {
+            wordsLeft = (int) length;
             index = 0;
-        } else if (sign == '$' && digits > 0 && wordsLeft > 0) {
-            bytesLeft = number;
-            listener.wordBegins(index, number);
-            if (number == 0) {
-                wordEnded();
-            }
-        } else if (sign != 0) {
-            throw new IllegalArgumentException("'" + (char) sign + number + "' begins no command");
+            inCommand = length > 0;
+        } else {
+            inWord = true;
+            listener.wordBegins(index, length);
+            endWordIfComplete();
         }
-        sign = 0;
-        number = 0;
-        digits = 0;
     }
 
-    private int scanWord(byte[] bytes, int from) {
-        int count = (int) Math.min(bytesLeft, bytes.length - from);
-        listener.part(bytes, from, count);
-        bytesLeft -= count;
-        if (bytesLeft == 0) {
-            wordEnded();
+    private void requireExpectedKind() {
+        char expected = wordsLeft == 0 ? '*' : '$';
+        if (parser.kind() != expected) {
+            throw new IllegalArgumentException("expected '" + expected + "', got byte " + (int) parser.kind());
         }
-        return from + count;
     }
 
-    private void wordEnded() {
-        bytesLeft = -1;
-        index++;
-        wordsLeft--;
-        lineBreakDue = true;
-        listener.wordEnds();
+    private void endWordIfComplete() {
+        if (parser.bulkLeft() == 0) {
+            index++;
+            wordsLeft--;
+            listener.wordEnds();
+        }
     }
 }
