@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.copy;
 
+import io.slotkeeper.core.resp.RespParser;
 import io.slotkeeper.core.resp.RespWriter;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -123,7 +124,7 @@ final class KeyList {
     }
 
     /** An answer begins. */
-    private void begun(ReplyLine line) {
+    private void begun(RespParser line) {
         switch (line.kind()) {
             case '*' -> {
                 answersLeft--;
@@ -133,7 +134,7 @@ final class KeyList {
             case '+' -> {
                 // It was asked only to keep the connection open.
             }
-            default -> failed.accept(SourceProblem.of("list its keys", line.error()));
+            default -> failed.accept(SourceProblem.of("list its keys", line.text()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.core.migrate.CopyPace;
+import io.slotkeeper.core.resp.RespParser;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -10,6 +11,7 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -57,16 +59,12 @@ final class KeyPump {
     private final RespWriter toSource = new RespWriter();
 
     private final RespWriter toTarget = new RespWriter();
-    private final ReplyLine sourceLine = new ReplyLine();
-    private final ReplyLine targetLine = new ReplyLine();
+    private final RespParser sourceLine = new RespParser();
+    private final RespParser targetLine = new RespParser();
     /** The answer to the {@code PTTL} of the next key has come. */
     private boolean lifetimeKnown;
 
     private long lifetimeMillis;
-    /** Bytes of a value, and the line break after it, that are still to come. */
-    private long valueLeft;
-
-    private int lineBreakLeft;
     /** Replies of the target that are still to come. */
     private long open;
 
@@ -87,8 +85,8 @@ final class KeyPump {
         this.pace = pace;
         this.sourceTimer = new AnswerTimer(pace, CopyPace.Side.SOURCE);
         this.targetTimer = new AnswerTimer(pace, CopyPace.Side.TARGET);
-        source.handler(this::dumped);
-        target.handler(this::restored);
+        source.handler(chunk -> parse(chunk, this::dumped));
+        target.handler(chunk -> parse(chunk, this::restored));
         source.closeHandler(end -> fail(HangUps.SOURCE));
         target.closeHandler(end -> fail(HangUps.TARGET));
         source.exceptionHandler(e -> fail(HangUps.SOURCE + ": " + e.getMessage()));
@@ -152,27 +150,26 @@ final class KeyPump {
         return Dialogue.read(target, questions).map(InfoReply::parse);
     }
 
+    private void parse(Buffer chunk, Consumer<Buffer> reader) {
+        try {
+            reader.accept(chunk);
+        } catch (IllegalArgumentException e) {
+            fail("a node sent a malformed reply: " + e.getMessage());
+        }
+    }
+
     private void dumped(Buffer chunk) {
         byte[] data = chunk.getBytes();
         RespWriter out = toTarget.clear();
         int at = 0;
         while (at < data.length && !over) {
-            if (valueLeft > 0) {
-                int count = (int) Math.min(valueLeft, data.length - at);
-                out.raw(data, at, count);
-                at += count;
-                valueLeft -= count;
-                if (valueLeft == 0) {
-                    out.raw(LINE_BREAK).word(REPLACE);
-                }
-            } else if (lineBreakLeft > 0) {
-                lineBreakLeft--;
-                at++;
-            } else {
-                at = sourceLine.read(data, at);
-                if (sourceLine.isWhole()) {
-                    answered(out);
-                }
+            int from = at;
+            at = sourceLine.parse(data, from);
+            switch (sourceLine.token()) {
+                case LINE -> answered(out);
+                case BULK_PART -> out.raw(data, from, at - from);
+                case BULK_END -> out.raw(LINE_BREAK).word(REPLACE);
+                case NONE, BLANK -> {}
             }
         }
         if (!out.isEmpty() && !over) {
@@ -188,7 +185,7 @@ final class KeyPump {
 
     private void answered(RespWriter out) {
         if (sourceLine.isError()) {
-            fail(SourceProblem.of("give keys away", sourceLine.error()));
+            fail(SourceProblem.of("give keys away", sourceLine.text()));
         } else if (!lifetimeKnown) {
             lifetimeKnown = true;
             lifetimeMillis = sourceLine.number();
@@ -211,8 +208,6 @@ final class KeyPump {
             fail(objection.get());
         } else {
             out.raw(RESTORE).word(key).word(lifetime(lifetimeMillis)).beginWord(length);
-            valueLeft = length;
-            lineBreakLeft = LINE_BREAK.length;
             open++;
             bytes += length;
             usualBytes += 0.05 * (key.length + length - usualBytes);
@@ -229,8 +224,8 @@ final class KeyPump {
         byte[] data = chunk.getBytes();
         int at = 0;
         while (at < data.length && !over) {
-            at = targetLine.read(data, at);
-            if (targetLine.isWhole()) {
+            at = targetLine.parse(data, at);
+            if (targetLine.token() == RespParser.Token.LINE) {
                 replied();
             }
         }
@@ -242,7 +237,7 @@ final class KeyPump {
 
     private void replied() {
         if (targetLine.isError()) {
-            fail(TargetProblem.of(targetLine.error()));
+            fail(TargetProblem.of(targetLine.text()));
         } else if (question.isPresent()) {
             Promise<Long> asked = question.get();
             question = Optional.empty();

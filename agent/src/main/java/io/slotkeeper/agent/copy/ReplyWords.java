@@ -1,23 +1,18 @@
 package io.slotkeeper.agent.copy;
 
+import io.slotkeeper.core.resp.RespParser;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.Consumer;
 
-/** Reads answers from chunks of any size: the words that they hold, whole, and all lines that are no word's length. */
+/** Reads replies from chunks of any size, without nesting them: whole bulk strings, and all other lines. */
 final class ReplyWords {
-    private static final int LINE_BREAK = 2;
-
-    private final Consumer<ReplyLine> lines;
+    private final Consumer<RespParser> lines;
     private final Consumer<byte[]> words;
-    private final ReplyLine line = new ReplyLine();
-    /** The word that is being read, and how much of it is still to come. */
+    private final RespParser parser = new RespParser();
     private byte[] word = {};
 
-    private int left;
-    private int lineBreakLeft;
-
-    /** @param lines hears of each line while it is there */
-    ReplyWords(Consumer<ReplyLine> lines, Consumer<byte[]> words) {
+    /** @param lines gets the parser while it holds a line */
+    ReplyWords(Consumer<RespParser> lines, Consumer<byte[]> words) {
         this.lines = lines;
         this.words = words;
     }
@@ -26,32 +21,23 @@ final class ReplyWords {
         byte[] data = chunk.getBytes();
         int at = 0;
         while (at < data.length) {
-            if (left > 0) {
-                int count = Math.min(left, data.length - at);
-                System.arraycopy(data, at, word, word.length - left, count);
-                at += count;
-                left -= count;
-            } else if (lineBreakLeft > 0) {
-                at++;
-                if (--lineBreakLeft == 0) {
-                    words.accept(word);
-                }
-            } else {
-                at = line.read(data, at);
-                if (line.isWhole()) {
-                    begun();
-                }
+            int from = at;
+            at = parser.parse(data, from);
+            switch (parser.token()) {
+                case LINE -> onLine();
+                case BULK_PART ->
+                    System.arraycopy(data, from, word, word.length - (int) parser.bulkLeft() - (at - from), at - from);
+                case BULK_END -> words.accept(word);
+                case NONE, BLANK -> {}
             }
         }
     }
 
-    private void begun() {
-        if (line.kind() == '$') {
-            word = new byte[(int) line.number()];
-            left = word.length;
-            lineBreakLeft = LINE_BREAK;
+    private void onLine() {
+        if (parser.kind() == '$') {
+            word = new byte[(int) parser.length()];
         } else {
-            lines.accept(line);
+            lines.accept(parser);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.core.resp.RespParser;
 import io.slotkeeper.core.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -90,11 +91,11 @@ final class SideChanges {
         return answered.future();
     }
 
-    private void begun(ReplyLine line) {
+    private void begun(RespParser line) {
         switch (line.kind()) {
             case '>' -> atKind = true;
             case '+' -> questions.remove().complete();
-            case '-' -> questions.remove().fail(SourceProblem.of("tell of changed keys", line.error()));
+            case '-' -> questions.remove().fail(SourceProblem.of("tell of changed keys", line.text()));
             default -> {
                 // A list of keys begins, or all were deleted: the replication stream says so too.
             }
