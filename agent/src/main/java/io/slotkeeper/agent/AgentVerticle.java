@@ -92,7 +92,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         heartbeats = new HeartbeatSender(
                 vertx, lines, node, reporter, options.timing().heartbeat().toMillis(), guard, metrics::heartbeat);
         outside = new OutsideTeller(vertx, lines, node, options);
-        // A server keeps who loads functions waiting while writes are paused: no order may stand behind that.
+        // FUNCTION LOAD blocks while writes are paused, so it must not share the connection of the driver.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredKeeper(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(vertx, lines, options, node, settings, this::identity, declared);

@@ -83,7 +83,7 @@ public final class ClientConnection implements NodeCommands {
             Future<RedisConnection> opened = ClientEndpoint.of(vertx, options.redis(), isEncrypted())
                     .compose(this::connect)
                     .compose(connection -> {
-                        connection.endHandler(end -> close()).exceptionHandler(failure -> close());
+                        connection.endHandler(end -> abandon()).exceptionHandler(failure -> abandon());
                         return logIn(connection).map(connection);
                     });
             ready = TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), opened)
@@ -117,16 +117,23 @@ public final class ClientConnection implements NodeCommands {
             return TimeLimit.within(vertx, NodeWatch.LONGEST_VALUE_MILLIS, Future.all(replies))
                     .map(all -> all.<NodeReply>list())
                     .recover(failure -> {
-                        close();
+                        abandon();
                         return Future.failedFuture(NodeLostException.broken(options.redis(), failure));
                     });
         }
 
-        void close() {
+        /** Closes the client a little later: if the server has died, reporting that comes first. */
+        private void abandon() {
             if (!closed) {
                 closed = true;
-                client.ifPresent(Redis::close);
+                vertx.setTimer(NodeConnection.FAILOVER_MILLIS, calm -> close());
             }
+        }
+
+        void close() {
+            closed = true;
+            client.ifPresent(Redis::close);
+            client = Optional.empty();
         }
     }
 }

@@ -218,7 +218,8 @@ public final class Promotions {
         if (context.propose(record)) {
             origins.put(key(record.election()), origin);
         } else if (origin.asked()) {
-            refuse(origin, RefusalCode.OPERATION_IN_PROGRESS, "another change of the shard is under way; try again");
+            origin.answer(new Result.Refused(
+                    RefusalCode.OPERATION_IN_PROGRESS, "another change of the shard is under way; try again"));
         }
     }
 
@@ -390,10 +391,6 @@ public final class Promotions {
         if (origin != null) {
             origin.answer(result);
         }
-    }
-
-    private void refuse(Origin origin, RefusalCode code, String text) {
-        origin.answer(new Result.Refused(code, text));
     }
 
     private static String key(Election election) {
