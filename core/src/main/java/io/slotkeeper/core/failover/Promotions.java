@@ -47,6 +47,7 @@ public final class Promotions {
 
     private final LoopContext context;
     private final Leases leases;
+    private final ShardDrivers drivers;
     private final RequestChecks checks;
     private final Map<String, PromotionRun> runs = new HashMap<>();
     /** Done, but for the answer to who has asked. */
@@ -77,7 +78,8 @@ public final class Promotions {
     public Promotions(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
-        this.checks = new RequestChecks(context);
+        this.drivers = new ShardDrivers(context);
+        this.checks = new RequestChecks(context, drivers);
     }
 
     /** Not while the shard's nodes have yet to say which slots are theirs; the leader decides again when they have. */
@@ -216,7 +218,8 @@ public final class Promotions {
         if (context.propose(record)) {
             origins.put(key(record.election()), origin);
         } else if (origin.asked()) {
-            refuse(origin, RefusalCode.OPERATION_IN_PROGRESS, "another change of the shard is under way; try again");
+            origin.answer(new Result.Refused(
+                    RefusalCode.OPERATION_IN_PROGRESS, "another change of the shard is under way; try again"));
         }
     }
 
@@ -252,8 +255,8 @@ public final class Promotions {
                 key(election),
                 Origin.ownDecision(new PromotionTimes(-1, context.now().nanos(), "", "")));
         PromotionRun run = election.kind() == ElectionKind.FAILOVER
-                ? new FailoverRun(context, leases, election, origin.times())
-                : new SwitchoverRun(context, leases, election, origin.times(), origin.timeoutMillis());
+                ? new FailoverRun(context, drivers, leases, election, origin.times())
+                : new SwitchoverRun(context, drivers, leases, election, origin.times(), origin.timeoutMillis());
         runs.put(election.shard(), run);
         return run;
     }
@@ -265,6 +268,7 @@ public final class Promotions {
         }
         context.emit(
                 new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.figures()));
+        run.driver.followNewPrimary(shardId);
         if (awaitsClients(run)) {
             rejoining.put(shardId, run);
         } else {
@@ -292,7 +296,7 @@ public final class Promotions {
         Origin origin = origins.get(key(run.election));
         boolean refuses = context.sight(run.candidate)
                 .view()
-                .filter(view -> !view.clusterOk())
+                .filter(view -> !run.driver.isServing(view))
                 .isPresent();
         return refuses
                 && origin != null
@@ -387,10 +391,6 @@ public final class Promotions {
         if (origin != null) {
             origin.answer(result);
         }
-    }
-
-    private void refuse(Origin origin, RefusalCode code, String text) {
-        origin.answer(new Result.Refused(code, text));
     }
 
     private static String key(Election election) {
