@@ -2,6 +2,7 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.resp.RespParser;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -123,7 +124,7 @@ final class KeyList {
     }
 
     /** An answer begins. */
-    private void begun(ReplyLine line) {
+    private void begun(RespParser line) {
         switch (line.kind()) {
             case '*' -> {
                 answersLeft--;
@@ -133,7 +134,7 @@ final class KeyList {
             case '+' -> {
                 // It was asked only to keep the connection open.
             }
-            default -> failed.accept(SourceProblem.of("list its keys", line.error()));
+            default -> failed.accept(SourceProblem.of("list its keys", line.text()));
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.Evidence;
 import io.slotkeeper.core.analysis.NodeSight;
-import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
@@ -26,6 +25,7 @@ import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +34,6 @@ import java.util.function.Consumer;
 
 /** The migrator's place in the control loop. */
 public final class Migrations implements MigrationPort {
-    /** So long a new leader waits to hear what a silent node claims: the one before may have had no time to pass that. */
-    private static final long UNHEARD_COUNTS_MILLIS = 60_000;
-
     private final LoopContext context;
     private final Leases leases;
     private final MembershipOutcome membership;
@@ -107,7 +104,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public long configEpoch(Node node) {
-        return context.sight(node).view().map(NodeView::configEpoch).orElse(0L);
+        return ClaimTable.epochOf(context.sight(node));
     }
 
     @Override
@@ -137,37 +134,8 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
-    public boolean isContested(Shard shard) {
-        return context.configEpochs().toPass(context.view(shard)).isPresent();
-    }
-
-    /** Of two claims with one epoch, one takes the next as soon as both are back; and one that runs may meet such a claim at any moment. */
-    @Override
-    public Optional<Node> unboundedClaimant(Shard shard) {
-        ShardView view = context.view(shard);
-        boolean mayHaveFormer = shard.epoch() > 1 && context.ledMillis() < UNHEARD_COUNTS_MILLIS;
-        return view.replicas().stream()
-                .filter(replica -> replica.report().isEmpty()
-                        ? mayHaveFormer
-                        : Evidence.claims(view, replica)
-                                || context.configEpochs().isShared(view, replica))
-                .map(NodeSight::node)
-                .findFirst();
-    }
-
-    @Override
-    public Optional<Node> formerImporter(SlotMove move) {
-        return FormerImporters.of(context, move);
-    }
-
-    @Override
-    public boolean isBanned(Node node) {
-        return context.isBanned(node);
-    }
-
-    @Override
-    public boolean holdsOutdatedCopies(SlotMove move) {
-        return context.outdatedCopiesAt(move.to()).intersects(move.slots());
+    public Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to) {
+        return new OwnerChange(context).obstacle(move, from, to);
     }
 
     @Override

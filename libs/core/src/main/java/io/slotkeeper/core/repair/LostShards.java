@@ -13,6 +13,7 @@ import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.record.ShardRecovered;
@@ -48,15 +49,17 @@ public final class LostShards {
     private static final long PROBE_MILLIS = 500;
 
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Leases leases;
     private final Map<String, Long> probedNanos = new HashMap<>();
     private final Map<String, Long> goneSince = new HashMap<>();
     /** Shards whose primary is deleting copies at this moment. */
     private final Set<String> purging = new HashSet<>();
 
-    public LostShards(LoopContext context, Leases leases) {
+    public LostShards(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.leases = leases;
         this.context = context;
+        this.dispatcher = dispatcher;
     }
 
     public void attendTo(Shard shard) {
@@ -93,13 +96,10 @@ public final class LostShards {
     private void purge(ShardView view, OpenSlotGroup copies) {
         Shard shard = view.shard();
         if (purging.add(shard.id())) {
-            context.send(
-                    shard.primary(),
-                    shard.id(),
-                    context.state().nextElectionEpoch(shard),
-                    new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS),
-                    context.onAgentClock(shard.primary(), context.now().nanosAfter(2 * PURGE_MILLIS)),
-                    2 * PURGE_MILLIS,
+            Order purge = new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS);
+            dispatcher.send(
+                    SlotRepair.PURGE_LOST_SHARD,
+                    RepairIntent.onPrimary(shard, purge),
                     ended -> purging.remove(shard.id()));
         }
     }

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -35,17 +36,13 @@ import java.util.stream.Stream;
  * <p>So the primaries renew their claims one after the other, the one with the lowest config epoch first: who is taken for the owner of
  * another one's slots has a higher epoch than that one, and must not raise it before.
  */
-public final class StaleSlotViews {
-    /** Gossip needs a while after every change. */
-    private static final long PATIENCE_MILLIS = 5000;
-
+final class StaleSlotViews {
     private static final long TURN_MILLIS = 1000;
     /** It did not help: somebody else has to look. */
     private static final long REST_MILLIS = 600_000;
 
-    private static final long ORDER_MILLIS = 1000;
-
     private final LoopContext context;
+    private final RepairDispatcher dispatcher;
     private final Leases leases;
     private Optional<Long> sinceNanos = Optional.empty();
     private Optional<Long> turnNanos = Optional.empty();
@@ -55,12 +52,13 @@ public final class StaleSlotViews {
     /** How often all have renewed their claims, in vain. */
     private int rounds;
 
-    public StaleSlotViews(LoopContext context, Leases leases) {
+    StaleSlotViews(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
+        this.dispatcher = dispatcher;
         this.leases = leases;
     }
 
-    public void tick() {
+    void tick() {
         Optional<Node> mistaken = mistaken();
         if (mistaken.isEmpty()) {
             forget();
@@ -71,7 +69,7 @@ public final class StaleSlotViews {
         boolean rests = turnNanos
                 .filter(last -> context.now().millisSince(last) < (isOver() ? REST_MILLIS : TURN_MILLIS))
                 .isPresent();
-        if (ordering || rests || context.now().millisSince(since) < PATIENCE_MILLIS) {
+        if (ordering || rests || context.now().millisSince(since) < SlotRepair.RENEW_CLAIM.delayMillis()) {
             return;
         }
         if (isOver()) {
@@ -107,7 +105,7 @@ public final class StaleSlotViews {
     }
 
     private long epochOf(Shard shard) {
-        return context.sight(shard.primary()).view().map(NodeView::configEpoch).orElse(0L);
+        return ClaimTable.epochOf(context.sight(shard.primary()));
     }
 
     /** A new config epoch, and a handshake with everybody, which carries it. */
@@ -148,14 +146,7 @@ public final class StaleSlotViews {
     }
 
     private void order(Shard shard, Order order, Consumer<CommandOutcome> then) {
-        context.send(
-                shard.primary(),
-                shard.id(),
-                context.state().nextElectionEpoch(shard),
-                order,
-                context.onAgentClock(shard.primary(), context.now().nanosAfter(ORDER_MILLIS)),
-                2 * ORDER_MILLIS,
-                then);
+        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, order), then);
     }
 
     /** A node that believes something else than all primaries say of themselves; none unless those agree with the map, and nothing moves. */

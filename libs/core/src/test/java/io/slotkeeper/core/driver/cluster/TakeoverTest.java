@@ -1,0 +1,112 @@
+package io.slotkeeper.core.driver.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TakeoverTest {
+    /** The shard has slots 0-99, the others 100-199. */
+    private static final Order.Promote ORDER = new Order.Promote(
+            SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                                  | primary | upper | claims        | foreign | added | disowned | in vain
+            it knows all                            | 0-99    | -     | 0-99 100-199  | -       | -     | -        | false
+            some slots are nobody's                 | 0-49    | -     | 0-49 100-199  | -       | 50-99 | -        | false
+            some are another's, which it leaves     | 0-49    | -     | 0-49 50-99    | -       | -     | -        | false
+            some have gone to another shard         | 0-119   | -     | 0-119 120-199 | 100-119 | -     | -        | false
+            it takes its primary for a replica      | -       | 0-119 | 0-119 120-199 | -       | 0-99  | 0-99     | false
+            its primary died before it told of any  | -       | -     | 0-99 100-199  | -       | 0-99  | 0-99     | false
+            and their owner has slots of others too | -       | -     | 0-199         | -       | -     | -        | true
+            it lists no primary                     |         | -     | 0-99 100-199  | -       | -     | -        | true
+            """)
+    void slotsOfAPromotedReplica(
+            String name,
+            String primary,
+            String upper,
+            String claims,
+            String foreign,
+            String added,
+            String disowned,
+            boolean inVain) {
+        Takeover takeover = new Takeover(
+                ORDER,
+                Optional.ofNullable(primary).map(TakeoverTest::slots),
+                slots(upper),
+                Stream.of(claims.split(" ", -1)).map(SlotSet::parse).toList());
+
+        assertThat(takeover.foreign()).isEqualTo(slots(foreign));
+        assertThat(takeover.added()).isEqualTo(slots(added));
+        assertThat(takeover.disowned()).isEqualTo(slots(disowned));
+        assertThat(takeover.isInVain()).isEqualTo(inVain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0-99,false", "0-49,true", "-,false"})
+    void aTakeoverIsPartialWhileSomeSlotsAreUnheardOf(String primary, boolean partial) {
+        Takeover takeover = new Takeover(ORDER, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
+
+        assertThat(takeover.isPartial()).isEqualTo(partial);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                              | mark      | of      | primary | added | awaited | marks
+            their source has given them up      | NODE      | 50-99   | 0-49    | 50-99 | -       | 1
+            and they are the shard's first      | NODE      | 0-99    | -       | 0-99  | -       | 1
+            its own shard has given them away   | NODE      | 100-149 | 0-99    | -     | -       | 1
+            their source claims them still      | IMPORTING | 50-99   | 0-49    | -     | 50-99   | 1
+            but its primary has told of them    | IMPORTING | 50-99   | 0-99    | -     | -       | 0
+            they are another's by the log       | IMPORTING | 100-149 | 0-99    | -     | -       | 1
+            """)
+    void slotsOnTheirWay(
+            String name, SlotMark.Kind kind, String window, String primary, String added, String awaited, int marks) {
+        Takeover takeover = marking(kind, window, primary);
+
+        assertThat(takeover.added()).isEqualTo(slots(added));
+        assertThat(takeover.awaited()).isEqualTo(slots(awaited));
+        assertThat(takeover.marks()).hasSize(marks);
+        assertThat(takeover.isInVain()).isFalse();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                       | mark      | primary | open    | unmarked
+            it has missed the marks      | IMPORTING | 0-99    | -       | 100-149
+            it has some                  | IMPORTING | 0-99    | 100-119 | 120-149
+            it has all                   | IMPORTING | 0-99    | 100-149 | -
+            the takeover brings some     | IMPORTING | 0-119   | -       | 120-149
+            its shard has given them off | NODE      | 0-99    | -       | -
+            """)
+    void slotsWhoseKeysComeOneByOne(String name, SlotMark.Kind kind, String primary, String open, String unmarked) {
+        Takeover takeover = marking(kind, "100-149", primary);
+
+        assertThat(takeover.unmarked(slots(open))).isEqualTo(slots(unmarked));
+    }
+
+    private static Takeover marking(SlotMark.Kind kind, String window, String primary) {
+        SlotMark mark = new SlotMark(kind, slots(window), new NodeId("a".repeat(40)));
+        Order.Promote order = new Order.Promote(
+                ORDER.slots(), ORDER.others(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
+        SlotSet own = slots(primary);
+        return new Takeover(
+                order,
+                Optional.of(own),
+                SlotSet.empty(),
+                List.of(own, slots("0-199").minus(own)));
+    }
+
+    private static SlotSet slots(String text) {
+        return text.equals("-") ? SlotSet.empty() : SlotSet.parse(text);
+    }
+}
