@@ -18,8 +18,8 @@ public final class NodesView {
 
     /** A row for each node; of those that are no part of the cluster yet as well. */
     public static Table table(JsonNode answer) {
-        Table table =
-                new Table("AGENT", "NODE", "ADDRESS", "ZONE", "SHARD", "ROLE", "PROCESS", "LAG>", "HEARD>", "NOTE");
+        Table table = new Table(
+                "AGENT", "NODE", "ADDRESS", "ZONE", "SHARD", "ROLE", "PROCESS", "LAG>", "HEARD>", "MEMBERSHIP", "NOTE");
         Json.elements(answer.path("nodes"))
                 .forEach(node -> table.row(
                         Cell.of(Json.text(node.path("agent"))),
@@ -31,6 +31,7 @@ public final class NodesView {
                         process(node),
                         Cell.of(Units.bytes(node.path("lagBytes").asLong(-1))),
                         heard(node),
+                        membership(node),
                         Cell.of(Json.text(node.path("note")), Style.WARNING)));
         return table;
     }
@@ -43,6 +44,12 @@ public final class NodesView {
     private static Cell process(JsonNode node) {
         String state = Json.text(node.path("process")).toLowerCase(java.util.Locale.ROOT);
         return Cell.of(state, state.equals("up") ? Style.GOOD : Style.BAD);
+    }
+
+    /** Coordinators of release 0.2 do not report it. */
+    private static Cell membership(JsonNode node) {
+        String state = node.has("membership") ? Json.text(node.path("membership")) : "unknown";
+        return Cell.of(state, state.equals("left") ? Style.BAD : Style.PLAIN);
     }
 
     private static Cell heard(JsonNode node) {

@@ -78,8 +78,12 @@ public final class ClaimTable {
         String shard = view.shard().id();
         forgotten.note(view, model.state().map().nodeCount(), model.now());
         List<SlotClaim> idle = idleClaimsOf(view);
-        idle.forEach(claim -> model.configEpochs().onClaim(claim.configEpoch(), model.now()));
-        idleClaims.compute(shard, (id, old) -> idle.isEmpty() ? null : idle);
+        if (idle.isEmpty()) {
+            idleClaims.remove(shard);
+        } else {
+            idleClaims.put(shard, idle);
+            idle.forEach(claim -> model.configEpochs().onClaim(claim.configEpoch(), model.now()));
+        }
         if (view.primary().isUpAs(NodeRole.PRIMARY)) {
             servingEpochs.put(shard, epochOf(view.primary()));
             model.configEpochs().onClaim(epochOf(view.primary()), model.now());

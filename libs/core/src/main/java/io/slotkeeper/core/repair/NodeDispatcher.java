@@ -85,8 +85,9 @@ final class NodeDispatcher {
         return needed.isPresent() && !busy && neededSinceNanos < other.neededSinceNanos;
     }
 
-    boolean isActive() {
-        return busy || needed.isPresent();
+    /** Whether there is no state left to keep. */
+    boolean isIdle() {
+        return !busy && needed.isEmpty() && attempts.isEmpty() && context.now().nanos() - nextUrgentNanos >= 0;
     }
 
     boolean isBusy() {

@@ -10,10 +10,8 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.Charge;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -35,10 +33,9 @@ public final class RepairDispatcher {
     private static final long OWNER_CHANGE_VALID_MILLIS = 1000;
 
     private final LoopContext context;
-    private final Map<String, NodeDispatcher> byAgent = new HashMap<>();
 
-    /** Includes every node that waits for a repair or runs one, so that the queue does not scan healthy nodes. */
-    private final Set<NodeDispatcher> active = new HashSet<>();
+    /** A healthy node has no entry, so that a step over a large cluster stays cheap. */
+    private final Map<String, NodeDispatcher> byAgent = new HashMap<>();
 
     /** By repair and shard, the offered commands. They outlive a change of the shard's primary. */
     private final Map<SlotRepair, Map<String, Offer>> offers = new EnumMap<>(SlotRepair.class);
@@ -55,17 +52,21 @@ public final class RepairDispatcher {
 
     /** Returns the rule whose command is due on a node that is up. */
     Optional<RepairRule> next(RepairCase repairCase, Predicate<RepairRule> withheld) {
+        Predicate<RepairRule> blocked = rule -> withheld.test(rule) || isPaused(rule, repairCase);
+        String agent = repairCase.sight().node().agent();
+        if (!byAgent.containsKey(agent) && RepairRule.first(repairCase, blocked).isEmpty()) {
+            return Optional.empty();
+        }
         NodeDispatcher node = of(repairCase.sight().node());
-        Optional<RepairRule> due = node.select(repairCase, rule -> withheld.test(rule) || isPaused(rule, repairCase));
-        if (node.isActive()) {
-            active.add(node);
+        Optional<RepairRule> due = node.select(repairCase, blocked);
+        if (node.isIdle()) {
+            byAgent.remove(agent);
         }
         return due.filter(rule -> hasTurn(node) && !node.isBackingOff(rule) && !rule.isPutOff(repairCase));
     }
 
     private boolean hasTurn(NodeDispatcher node) {
-        active.removeIf(other -> !other.isActive());
-        long before = active.stream()
+        long before = byAgent.values().stream()
                 .filter(other -> other.isBusy() || other.isAheadOf(node))
                 .count();
         return before < MAX_BUSY_NODES;
@@ -107,13 +108,12 @@ public final class RepairDispatcher {
 
     /** Sends the command of a rule that {@link #next} returned. The callback receives the outcome and the number of attempts. */
     void send(RepairRule rule, RepairIntent intent, ObjIntConsumer<CommandOutcome> then) {
-        NodeDispatcher node = of(intent.node());
-        node.onSent(rule);
+        of(intent.node()).onSent(rule);
         transmit(
                 intent,
                 NO_DEADLINE,
                 RULE_TIMEOUT_MILLIS,
-                outcome -> then.accept(outcome, node.onCompleted(rule, intent.node(), outcome.done())));
+                outcome -> then.accept(outcome, of(intent.node()).onCompleted(rule, intent.node(), outcome.done())));
     }
 
     /**
