@@ -23,10 +23,8 @@ import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.Lines;
-import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.Guarding;
-import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
@@ -55,7 +53,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private FirstAck firstAck;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
-    private OutsideTeller outside;
     private ConditionReporter conditions;
     private DeclaredKeeper declared;
     private SlotChannel channel;
@@ -83,25 +80,20 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         options.serving().identity().ifPresent(own -> own.measure(registry));
         driver = new ClusterDriver(vertx, options, settings, this);
         node = driver.node();
-        data = new DataWatch(vertx, options, report -> lines.send(AddressNames.DATA, report.encode()));
+        data = new DataWatch(vertx, options, report -> heartbeats.onData(report));
         acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
         firstAck = new FirstAck(new SideConnection(vertx, options));
         guard = new LeaseGuard(vertx, options.serving(), driver, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
-        heartbeats = new HeartbeatSender(
-                vertx, lines, node, reporter, options.timing().heartbeat().toMillis(), guard, metrics::heartbeat);
-        outside = new OutsideTeller(vertx, lines, node, options);
+        heartbeats = new HeartbeatSender(vertx, lines, node, reporter, options, guard, metrics::heartbeat);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the connection of the driver.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredKeeper(client, new SideConnection(vertx, options), options.credentials());
-        conditions = new ConditionReporter(vertx, lines, options, node, settings, this::identity, declared);
+        conditions = new ConditionReporter(
+                vertx, heartbeats::onCondition, options, node, settings, this::identity, declared);
         channel = new SlotChannel(vertx, lines, new SideConnection(vertx, options), options.name());
-        load = new LoadReporter(
-                vertx,
-                node,
-                client,
-                figures -> lines.send(AddressNames.LOADS, new NodeLoad(options.name(), figures).encode()));
+        load = new LoadReporter(vertx, node, client, heartbeats::onLoad);
         executor = new CommandExecutor(
                 vertx,
                 options,
@@ -117,10 +109,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .onSuccess(listening -> {
                     executor.start(lines, identity.commandAddress());
                     node.start();
-                    // Whoever leads next needs it before anything else.
-                    lines.watch(AddressNames.DATA, data::tellAgain);
                     heartbeats.start();
-                    outside.start();
                     conditions.start();
                     load.start();
                     channel.start();
@@ -132,7 +121,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public Future<?> stop() {
         renewal.ifPresent(CertificateRenewal::stop);
-        outside.stop();
         passwords.ifPresent(PasswordRenewal::stop);
         heartbeats.stop();
 

@@ -3,22 +3,35 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.ReportSender;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.detect.ReportRhythm;
+import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ServerCapabilities;
+import io.slotkeeper.core.protocol.ServerRelease;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends reports to all coordinators: in the rhythm, after the probe of that beat was answered or found unanswered (at rest
- * after a short wait), and at once when something changed that a decision could hang on. All on the agent's event loop.
+ * Sends heartbeats to all coordinators: periodically, once the probe of that beat was answered or found unanswered (at rest after a short
+ * wait), and at once after a change that a decision could depend on. All on the agent's event loop.
  */
 final class HeartbeatSender {
     private final Vertx vertx;
-    private final ReportSender sender;
+    private final Heartbeats sender;
+    private final AgentOptions options;
     private final NodeWatch node;
     private final Reporter reporter;
     private final Runnable counted;
@@ -26,11 +39,16 @@ final class HeartbeatSender {
     private final ReportRhythm reports;
     private final LeaseGuard guard;
     private Optional<Rhythm> rhythm = Optional.empty();
+    private boolean stopped;
+    private Optional<DataReport> data = Optional.empty();
+    private Optional<NodeLoad> load = Optional.empty();
+    private Optional<NodeCondition> condition = Optional.empty();
+    private Optional<ServerProcess> server = Optional.empty();
+    private Optional<ServerCapabilities> capabilities = Optional.empty();
 
     /**
      * Sends nothing yet.
      *
-     * @param heartbeatMillis from one report to the next while something changes
      * @param guard knows the timing that the agent counts with
      * @param counted hears of each report
      */
@@ -39,23 +57,26 @@ final class HeartbeatSender {
             Lines lines,
             NodeWatch node,
             Reporter reporter,
-            long heartbeatMillis,
+            AgentOptions options,
             LeaseGuard guard,
             Runnable counted) {
         this.vertx = vertx;
-        this.sender = new ReportSender(lines);
+        this.sender = new Heartbeats(lines);
+        this.options = options;
         this.node = node;
         this.reporter = reporter;
-        this.reports = new ReportRhythm(heartbeatMillis);
+        this.reports = new ReportRhythm(options.timing().heartbeat().toMillis());
         this.guard = guard;
         this.counted = counted;
     }
 
     void start() {
+        guard.onCpuLimitChange(this::report);
         rhythm = Optional.of(Rhythm.start(vertx, () -> reports.millis(guard.timing(), System.nanoTime()), this::beat));
     }
 
     void stop() {
+        stopped = true;
         rhythm.ifPresent(Rhythm::stop);
     }
 
@@ -64,6 +85,22 @@ final class HeartbeatSender {
         if (sent.filter(this::isRepeated).isEmpty()) {
             report();
         }
+    }
+
+    void onData(DataReport next) {
+        boolean urgent = data.filter(next::repeats).isEmpty();
+        data = Optional.of(next);
+        if (urgent) {
+            report();
+        }
+    }
+
+    void onCondition(NodeCondition next) {
+        condition = Optional.of(next);
+    }
+
+    void onLoad(Map<String, Long> figures) {
+        load = Optional.of(new NodeLoad(options.name(), figures));
     }
 
     private boolean isRepeated(NodeState before) {
@@ -90,10 +127,43 @@ final class HeartbeatSender {
     }
 
     private void report() {
+        if (stopped) {
+            return;
+        }
         sent = Optional.of(node.state());
         AgentReport report = reporter.report();
         reports.reported(report);
-        sender.send(report);
+        sender.send(new Heartbeat(
+                FeatureLevel.LATEST,
+                report,
+                Optional.of(guard.note()),
+                data,
+                condition,
+                outside(),
+                load,
+                capabilities(report)));
+        load = Optional.empty();
         counted.run();
+    }
+
+    /** Empty until the node has said whether it announces a host name. */
+    private Optional<OutsideReport> outside() {
+        return node.clusterNodes()
+                .map(nodes ->
+                        new OutsideReport(options.name(), options.outside().or(() -> Optional.of(
+                                        nodes.myself().hostname())
+                                .filter(name -> !name.isEmpty())
+                                .map(name ->
+                                        new Address(name, options.announced().port())))));
+    }
+
+    private Optional<ServerCapabilities> capabilities(AgentReport report) {
+        Optional<String> runId = report.view().map(NodeView::runId);
+        if (!server.map(ServerProcess::runId).equals(runId)) {
+            server = node.server().filter(process -> runId.equals(Optional.of(process.runId())));
+            capabilities = server.flatMap(process -> ServerRelease.parse(process.release()))
+                    .map(ServerCapabilities::of);
+        }
+        return capabilities;
     }
 }

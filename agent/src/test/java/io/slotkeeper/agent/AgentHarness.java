@@ -1,9 +1,9 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.LineStation;
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.Endorser;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -46,8 +47,6 @@ final class AgentHarness implements AutoCloseable {
     /** A report and when it was heard. */
     record Heard(AgentReport report, long atNanos) {}
 
-    private record Condition(String text, long atNanos) {}
-
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final long ANSWER_MILLIS = 30_000;
 
@@ -60,7 +59,7 @@ final class AgentHarness implements AutoCloseable {
     private final Map<String, AgentReport> guarding = new ConcurrentHashMap<>();
     private final Map<String, DataReport> told = new ConcurrentHashMap<>();
     private final Map<String, NodeCondition> lastConditions = new ConcurrentHashMap<>();
-    private final List<Condition> conditions = new CopyOnWriteArrayList<>();
+    private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
     volatile long term = 1;
     /** Whether heartbeats are acknowledged. */
     volatile boolean granting = true;
@@ -73,35 +72,24 @@ final class AgentHarness implements AutoCloseable {
     }
 
     private void listen() {
-        lines.hear(AddressNames.REPORTS, message -> {
+        Heartbeats.listen(lines, heartbeat -> {
             long now = System.nanoTime();
-            AgentReport report = AgentReport.decode(message);
+            AgentReport report = heartbeat.report();
+            heartbeat.data().ifPresent(data -> told.put(data.agent(), data));
+            heartbeat.condition().ifPresent(condition -> lastConditions.put(condition.instance(), condition));
+            heartbeats.put(report.identity().instance(), heartbeat);
             heard.add(new Heard(report, now));
             guarding.put(report.identity().instance(), report);
             grant(report);
         });
-        lines.hear(AddressNames.DATA, message -> {
-            DataReport report = DataReport.decode(message);
-            told.put(report.agent(), report);
-        });
-        lines.hear(AddressNames.CONDITIONS, message -> {
-            NodeCondition condition = NodeCondition.decode(message);
-            conditions.add(new Condition(condition.toString(), System.nanoTime()));
-            lastConditions.put(condition.instance(), condition);
-        });
     }
 
-    /** How often the same condition of a node was told again so soon. */
-    long conditionsRepeatedWithin(Duration time) {
-        long count = 0;
-        for (int i = 1; i < conditions.size(); i++) {
-            Condition before = conditions.get(i - 1);
-            Condition next = conditions.get(i);
-            if (next.text.equals(before.text) && next.atNanos - before.atNanos < time.toNanos()) {
-                count++;
-            }
-        }
-        return count;
+    Heartbeat awaitHeartbeat(int index, Predicate<Heartbeat> wanted) {
+        String instance = agents.get(index).identity().instance();
+        return Awaitility.await()
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> heartbeats.get(instance), last -> last != null && wanted.test(last));
     }
 
     /** What an agent said last of its node's data, once it is as expected. */

@@ -6,14 +6,15 @@ import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.HazelcastBus;
-import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportReader;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisBinary;
@@ -36,10 +37,7 @@ class AgentNodeIT {
         ClusterBus coordinator =
                 AgentHarness.get(HazelcastBus.start(busOptions("c1", BusMember.Role.COORDINATOR, seed, seed)));
         BlockingQueue<AgentReport> reports = new LinkedBlockingQueue<>();
-        coordinator.lines().hearSeries(AddressNames.REPORTS, () -> {
-            ReportReader reader = new ReportReader();
-            return message -> reports.add(reader.read(message));
-        });
+        Heartbeats.listen(coordinator.lines(), heartbeat -> reports.add(heartbeat.report()));
         try (LocalRedisGroup redis = LocalRedisGroup.start(1)) {
             ClusterBus bus = AgentHarness.get(HazelcastBus.start(busOptions("a1", BusMember.Role.AGENT, port, seed)));
             AgentOptions options = AgentOptions.of(
@@ -62,13 +60,21 @@ class AgentNodeIT {
         }
     }
 
-    /** A coordinator that begins to listen a moment later compares the nodes' users soon all the same. */
     @Test
-    void tellsItsNodesConditionAgainAndAgainAtFirst() {
+    void heartbeatsCarryEverySection() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1)) {
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> harness.conditionsRepeatedWithin(Duration.ofSeconds(4)) >= 2);
+            Heartbeat heartbeat = harness.awaitHeartbeat(
+                    0, each -> each.load().isPresent() && each.condition().isPresent());
+
+            assertThat(heartbeat.note()).isPresent();
+            assertThat(heartbeat.outside()).isPresent();
+            assertThat(heartbeat
+                            .data()
+                            .orElseThrow()
+                            .isAbout(heartbeat.report().view().orElseThrow()))
+                    .isTrue();
+            assertThat(heartbeat.capabilities().orElseThrow().has(Capability.FENCES_SCRIPTS))
+                    .isTrue();
         }
     }
 

@@ -7,9 +7,7 @@ import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.testkit.FreePorts;
 import io.slotkeeper.testkit.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
-import java.time.Duration;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +39,13 @@ class RefusedClientsIT {
         try (AgentHarness harness = AgentHarness.of(binary, 1);
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             String port = node.config("port");
-            // By its second check the agent has been admitted at the announced address.
-            Awaitility.await().until(() -> harness.conditionsRepeatedWithin(Duration.ofMinutes(1)) > 0);
+            // By its second check the agent has been admitted at the announced address. A new user shows that check.
+            harness.awaitCondition(0, condition -> true);
+            node.command("ACL", "SETUSER", "marker");
+            harness.awaitCondition(0, condition -> condition
+                    .users()
+                    .filter(users -> users.containsKey("marker"))
+                    .isPresent());
 
             node.command("CONFIG", "SET", "port", Integer.toString(FreePorts.reserve()));
             awaitObstacle(harness, Optional.of(WriteObstacle.NOT_LISTENING));

@@ -36,7 +36,7 @@ import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.topology.TopologyPort;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -85,7 +85,7 @@ public final class Coordinator {
         this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
         this.control = new Control(
                 options.id(),
-                options.keepWayBack() ? RecordType.LEVEL_BEFORE : RecordType.NEWEST_LEVEL,
+                options.keepWayBack() ? FeatureLevel.ROLLBACK : FeatureLevel.LATEST,
                 options.control(),
                 options.drills(),
                 registry);

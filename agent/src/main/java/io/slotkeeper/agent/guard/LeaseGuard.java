@@ -10,7 +10,6 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.process.CpuLimitWatch;
 import io.slotkeeper.bus.line.Lines;
-import io.slotkeeper.bus.line.Rhythm;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.lease.DataMemory;
 import io.slotkeeper.core.lease.FenceTimer;
@@ -18,7 +17,6 @@ import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
 import io.slotkeeper.core.lease.Promises;
-import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentNote;
 import io.slotkeeper.core.protocol.EndorseReply;
@@ -39,7 +37,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +49,6 @@ public final class LeaseGuard implements Guardian {
     private static final long RETRY_MILLIS = 20;
     private static final long UNFENCE_AGAIN_MILLIS = 500;
     private static final long LAST_LOOK_MILLIS = 10;
-    private static final long NOTE_MILLIS = 3 * Rhythm.AT_REST_MILLIS;
     private static final long HELD_UP_MILLIS = 20;
 
     private final Vertx vertx;
@@ -66,8 +62,7 @@ public final class LeaseGuard implements Guardian {
     private final Promises promises = new Promises(System.nanoTime());
     private final FenceTimer fences = new FenceTimer();
     private Optional<Lines.Registration> leases = Optional.empty();
-    private Consumer<AgentNote> notes = note -> {};
-    private Optional<Rhythm> telling = Optional.empty();
+    private Runnable cpuLimitChanged = () -> {};
     private AgentIdentity identity;
     /** The last process that this agent has killed by itself. */
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
@@ -91,17 +86,13 @@ public final class LeaseGuard implements Guardian {
         this.settings = settings;
         this.data = data;
         this.endorsements = new Endorsements(vertx, serving);
-        this.cpuLimit = new CpuLimitWatch(vertx, this::tell);
+        this.cpuLimit = new CpuLimitWatch(vertx, () -> cpuLimitChanged.run());
     }
 
     /** Takes leases for an agent process, and questions of other agents at a port. */
     public Future<Void> start(Lines lines, AgentIdentity identity) {
         this.identity = identity;
         leases = Optional.of(lines.hear(identity.leaseAddress(), this::received));
-        notes = note -> lines.send(AddressNames.NOTES, note.encode());
-        // Coordinators that others have replaced learn it before they do anything.
-        lines.watch(AddressNames.NOTES, this::tell);
-        telling = Optional.of(Rhythm.start(vertx, NOTE_MILLIS, this::tell));
         return endorsements.start(this::answer);
     }
 
@@ -109,7 +100,6 @@ public final class LeaseGuard implements Guardian {
     public Future<Void> stop() {
         stopped = true;
         vertx.cancelTimer(timer);
-        telling.ifPresent(Rhythm::stop);
         leases.ifPresent(Lines.Registration::end);
         return endorsements.stop();
     }
@@ -276,17 +266,20 @@ public final class LeaseGuard implements Guardian {
     private void killUnlessFenced(LeaseEffect.Kill kill) {
         if (!stopped && keeper.isFencing()) {
             LOG.warn("The node is killed: {}", kill.reason().text());
-            // The coordinators hear of it before they hear that the process is gone.
             killed = Optional.of(kill);
-            tell();
             node.process()
                     .kill(kill.runId())
                     .onFailure(e -> LOG.error("The node could neither be fenced nor killed: {}", e.getMessage()));
         }
     }
 
-    private void tell() {
-        notes.accept(new AgentNote(
+    public void onCpuLimitChange(Runnable listener) {
+        cpuLimitChanged = listener;
+    }
+
+    /** Returns the note for the heartbeat that is being sent. */
+    public AgentNote note() {
+        return new AgentNote(
                 identity.name(),
                 identity.instance(),
                 keeper.leaseMillis(),
@@ -294,7 +287,7 @@ public final class LeaseGuard implements Guardian {
                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
                 obeyed,
                 cpuLimit.millis(),
-                fences.takeForNote()));
+                fences.takeForNote());
     }
 
     private void wakeAt(long nanos) {

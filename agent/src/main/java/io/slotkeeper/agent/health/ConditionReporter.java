@@ -9,9 +9,7 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.bus.line.Rhythm;
-import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -22,24 +20,20 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Tells all coordinators what clients would meet at the node: at once when it has changed, and every now and then for those that have
- * started since. All on the agent's event loop.
- */
+/** Checks what clients would meet at the node, about once a second, for the agent's heartbeats. All on the agent's event loop. */
 public final class ConditionReporter {
     private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
-    private static final long TELL_NANOS = 5_000_000_000L;
-    /** At first nobody may hear it, and a change at one node says nothing before the others' state is known: it is told at every look. */
-    private static final long NEW_NANOS = 15_000_000_000L;
+
     /** Many users or much code are read again only so often. */
     private static final long LARGE_NANOS = 60_000_000_000L;
 
     private static final int LARGE = 200;
 
     private final Vertx vertx;
-    private final Lines lines;
+    private final Consumer<NodeCondition> listener;
     private final NodeWatch node;
     private final SideConnection side;
     private final AdmissionProbe admission;
@@ -52,16 +46,13 @@ public final class ConditionReporter {
     private Optional<Map<String, String>> userRules = Optional.empty();
     private List<String> aclLines = List.of();
     private Optional<Map<String, String>> libraries = Optional.empty();
-    private Optional<NodeCondition> told = Optional.empty();
-    private long startedNanos;
-    private long toldNanos;
     private long readNanos;
     private boolean asking;
     private Optional<Rhythm> rhythm = Optional.empty();
 
     public ConditionReporter(
             Vertx vertx,
-            Lines lines,
+            Consumer<NodeCondition> listener,
             AgentOptions options,
             NodeWatch node,
             NodeSettings settings,
@@ -69,7 +60,7 @@ public final class ConditionReporter {
             DeclaredKeeper declared) {
         this.declared = declared;
         this.vertx = vertx;
-        this.lines = lines;
+        this.listener = listener;
         this.node = node;
         this.side = new SideConnection(vertx, options);
         this.admission = new AdmissionProbe(vertx, options);
@@ -80,9 +71,6 @@ public final class ConditionReporter {
     }
 
     public void start() {
-        startedNanos = System.nanoTime();
-        // A coordinator that has just started must not call a node ready that refuses its clients.
-        lines.watch(AddressNames.CONDITIONS, () -> told.ifPresent(this::send));
         rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
     }
 
@@ -136,22 +124,11 @@ public final class ConditionReporter {
         return ConditionQuestions.obstacle(replies).or(admission::obstacle).or(() -> paused);
     }
 
-    private void send(NodeCondition condition) {
-        lines.send(AddressNames.CONDITIONS, condition.encode());
-    }
-
     private void tell(ServerProcess server, Optional<WriteObstacle> obstacle) {
         AgentIdentity self = identity.get();
-        NodeCondition condition =
-                declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
-                        .withUserRules(userRules)
-                        .withImport(imports.found(System.nanoTime()))
-                        .withProcess(server.release(), boot.guard()));
-        long now = System.nanoTime();
-        if (!told.equals(Optional.of(condition)) || now - toldNanos > TELL_NANOS || now - startedNanos < NEW_NANOS) {
-            told = Optional.of(condition);
-            toldNanos = now;
-            send(condition);
-        }
+        listener.accept(declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
+                .withUserRules(userRules)
+                .withImport(imports.found(System.nanoTime()))
+                .withProcess(server.release(), boot.guard())));
     }
 }

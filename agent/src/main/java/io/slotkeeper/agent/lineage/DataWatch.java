@@ -79,11 +79,6 @@ public final class DataWatch {
         memory.ordered(command.order(), command.guard().epoch());
     }
 
-    /** Somebody has come who may not know it. */
-    public void tellAgain() {
-        memory.newest().ifPresent(listener);
-    }
-
     /** What is known of the node's data. */
     public DataMemory memory() {
         return memory;

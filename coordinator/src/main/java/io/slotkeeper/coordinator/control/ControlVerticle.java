@@ -100,7 +100,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     private void onHeartbeat(Heartbeat heartbeat) {
-        heartbeat.load().ifPresent(measured -> load.told(measured.encode()));
+        heartbeat.load().ifPresent(load::told);
         if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
             step(new ControlEvent.HeartbeatReceived(heartbeat));
         } else {

@@ -2,7 +2,6 @@ package io.slotkeeper.coordinator.load;
 
 import io.slotkeeper.bus.line.Lines;
 import io.slotkeeper.coordinator.load.LastHour.Figure;
-import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.overview.ShardStatus;
@@ -18,15 +17,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What each node has to do now, by its agent's last word, and all together over the last hour. Every coordinator hears the same, so it does not
  * matter which one people look at. {@link #listen} and {@link #observe} belong to the control loop's context; the rest is safe for any thread.
  */
 public final class ClusterLoad {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterLoad.class);
     /** Agents tell every two seconds. */
     private static final long COUNTS_FOR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -43,20 +39,14 @@ public final class ClusterLoad {
         }
     }
 
-    /** Hears agents and the leader from now on. */
+    /** Hears the leader from now on. */
     public void listen(Lines lines) {
-        lines.hear(AddressNames.LOADS, this::told);
         lines.hear(AddressNames.LEADER_DELAY, this::leaderTold);
     }
 
-    /** An agent speaks. */
-    public void told(byte[] message) {
-        try {
-            NodeLoad load = NodeLoad.decode(message);
-            nodes.put(load.agent(), new Heard(load, System.nanoTime()));
-        } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that tells no node's load: {}", e.getMessage());
-        }
+    /** A heartbeat has brought a measurement. */
+    public void told(NodeLoad load) {
+        nodes.put(load.agent(), new Heard(load, System.nanoTime()));
     }
 
     private void leaderTold(byte[] message) {
