@@ -6,7 +6,6 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
-import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -103,7 +102,7 @@ public final class SlotSwitch {
                     if (!server.has("run_id")) {
                         return Future.failedFuture("the node does not say what it is: " + info.strip());
                     }
-                    byHearsay = ServerVersion.has(server, Capability.VALKEY_CLUSTER);
+                    byHearsay = server.offers(Capability.VALKEY_CLUSTER);
                     return byHearsay ? Future.succeededFuture() : prepareToGive();
                 }));
     }

@@ -1,6 +1,8 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -72,6 +74,21 @@ public final class InfoReply {
     /** INFO server: it is Valkey, which tells the version of Redis that it comes from besides its own. */
     public boolean isValkey() {
         return has("valkey_version");
+    }
+
+    /**
+     * INFO server: whether the server has the capability.
+     *
+     * @throws IllegalArgumentException if the reply has no version
+     */
+    public boolean offers(Capability capability) {
+        return capability.isIn(ServerRelease.parse(release())
+                .orElseThrow(() -> new IllegalArgumentException("'" + release() + "' is not the version of a server")));
+    }
+
+    /** INFO server: product and version, for example {@code Valkey 9.1.0}. */
+    String release() {
+        return isValkey() ? "Valkey " + text("valkey_version") : "Redis " + text("redis_version");
     }
 
     /** INFO replication: the node is a primary. */

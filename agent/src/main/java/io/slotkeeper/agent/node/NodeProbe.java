@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -163,10 +164,7 @@ public final class NodeProbe {
 
     /** A primary that is responsible for keys and whose process has just started, from whatever is on its disk. */
     private boolean mayOverwriteReplicas() {
-        return start.isRecent()
-                && replication.isPrimary()
-                && (!syncHeld || feedsAtOnce)
-                && topology.ownsKeys();
+        return start.isRecent() && replication.isPrimary() && (!syncHeld || feedsAtOnce) && topology.ownsKeys();
     }
 
     /** CONFIG REWRITE has saved a guard state of an earlier process, which says nothing about the data of this one. */
@@ -187,8 +185,7 @@ public final class NodeProbe {
 
     /** Seen with Valkey 9.0 and 9.1. */
     boolean announcesAfterTransaction() {
-        return start.server().isValkey()
-                && ServerVersion.parse(start.server().text("valkey_version")).atLeast(9, 0);
+        return start.server().isValkey() && start.server().offers(Capability.ANNOUNCES_AFTER_TRANSACTION);
     }
 
     /** What the node said of its process on this connection. */
@@ -245,7 +242,7 @@ public final class NodeProbe {
         }
         holdsWhatItRead &= !replication.hasCopied();
         keys = Keyspace.parse(replies.get(1).text()).keys();
-            topology.readLight(replies.subList(LIGHT.size(), lightEnd), replication);
+        topology.readLight(replies.subList(LIGHT.size(), lightEnd), replication);
         if (replies.size() >= fullEnd) {
             Map<String, String> told = new HashMap<>();
             settingsAmong(replies).forEach(reply -> told.putAll(reply.fields()));
@@ -305,7 +302,7 @@ public final class NodeProbe {
         if (!start.server().has("redis_version") || !start.server().has("run_id")) {
             return Optional.of(NodeProblem.NOT_REDIS);
         }
-        return ServerVersion.parse(start.server().text("redis_version")).isAtLeast(ServerVersion.EARLIEST)
+        return start.server().offers(Capability.FENCES_SCRIPTS)
                 ? Optional.empty()
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
@@ -328,8 +325,11 @@ public final class NodeProbe {
 
     /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
     private long offset() {
-        boolean forgets = keys > 0 && start.server().text("redis_version").startsWith("6.");
-        return forgets ? Math.max(replication.offset(), replication.ownOffset()) : replication.offset();
+        boolean forgets = keys > 0
+                && replication.ownOffset() > replication.offset()
+                && start.server().has("redis_version")
+                && !start.server().offers(Capability.KEEPS_REPLICA_OFFSET);
+        return forgets ? replication.ownOffset() : replication.offset();
     }
 
     private NodeView view(TopologyProbe.Position self) {

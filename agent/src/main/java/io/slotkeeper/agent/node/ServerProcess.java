@@ -14,9 +14,7 @@ import io.slotkeeper.core.protocol.BootGuard;
 public record ServerProcess(
         String runId, String release, String directory, String configFile, String logFile, BootGuard bootGuard) {
     static ServerProcess of(InfoReply server, String directory, String logFile, BootGuard bootGuard) {
-        String release =
-                server.isValkey() ? "Valkey " + server.text("valkey_version") : "Redis " + server.text("redis_version");
         return new ServerProcess(
-                server.text("run_id"), release, directory, server.text("config_file"), logFile, bootGuard);
+                server.text("run_id"), server.release(), directory, server.text("config_file"), logFile, bootGuard);
     }
 }

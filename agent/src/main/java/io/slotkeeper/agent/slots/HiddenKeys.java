@@ -7,7 +7,6 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.SlotMark;
@@ -33,7 +32,7 @@ final class HiddenKeys {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }
-            return Future.succeededFuture(ServerVersion.has(InfoReply.parse(reply.text()), Capability.HIDES_KEYS));
+            return Future.succeededFuture(InfoReply.parse(reply.text()).offers(Capability.HIDES_KEYS));
         });
     }
 

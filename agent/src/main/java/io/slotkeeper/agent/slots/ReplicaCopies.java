@@ -7,7 +7,6 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyLister.Holding;
 import io.slotkeeper.bus.line.TimeLimit;
@@ -67,7 +66,7 @@ final class ReplicaCopies {
         }
         return node.run(NodeRequests.of("INFO")).compose(info -> {
             InfoReply own = InfoReply.parse(info.text());
-            if (own.onlineReplicas() == 0 || ServerVersion.has(own, Capability.REPLICATES_SLOT_DELETION)) {
+            if (own.onlineReplicas() == 0 || own.offers(Capability.REPLICATES_SLOT_DELETION)) {
                 return Future.succeededFuture(Optional.empty());
             }
             List<Future<Optional<Found>>> counts = FED.matcher(info.text())

@@ -6,7 +6,6 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.Capability;
 import io.vertx.core.Future;
@@ -70,7 +69,7 @@ public final class SlotLanes {
         }
         InfoReply clients = InfoReply.parse(replies.get(1).text());
         long taken = clients.number("connected_clients", 0) + clients.number("cluster_connections", 0);
-        return ServerVersion.has(InfoReply.parse(replies.get(0).text()), Capability.VALKEY_CLUSTER)
+        return InfoReply.parse(replies.get(0).text()).offers(Capability.VALKEY_CLUSTER)
                 && InfoReply.parse(replies.get(2).text()).onlineReplicas() > 0
                 && clients.number("maxclients", 0) - taken >= SPARE_CLIENTS;
     }

@@ -140,10 +140,4 @@ class ClusterNodesReplyTest {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> ClusterNodesReply.parse("")).hasMessageContaining("does not list");
     }
-
-    @ParameterizedTest
-    @CsvSource({"7.0.15,7,0,true", "6.2.6,6,2,true", "6.0.16,6,2,false", "5.0.3,6,2,false", "8.0.0-rc1,7,4,true"})
-    void comparesVersions(String version, int major, int minor, boolean expected) {
-        assertThat(ServerVersion.parse(version).atLeast(major, minor)).isEqualTo(expected);
-    }
 }

@@ -13,9 +13,9 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,11 +37,7 @@ class LiveProgressTest {
     private final Lines lines = new LineStation(vertx).lines();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Control follower = new Control(
-            "c1",
-            RecordType.NEWEST_LEVEL,
-            ControlOptions.of(new ClusterSettings(1, 1)),
-            DrillPermission.NONE,
-            registry);
+            "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), () -> false, new CoordinatorMetrics(registry), follower::published);
     private final FollowingLog log = new FollowingLog();

@@ -11,11 +11,11 @@ import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PublishTimed;
-import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.vertx.core.Vertx;
@@ -35,11 +35,7 @@ class ReplayTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
     private final Control control = new Control(
-            "c1",
-            RecordType.NEWEST_LEVEL,
-            ControlOptions.of(new ClusterSettings(1, 1)),
-            DrillPermission.NONE,
-            registry);
+            "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), control::leads, metrics, control::published);
     private final LeadingLog log = new LeadingLog();

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * have seen of them. The control loop feeds it. Ends with its {@link LoopContext}.
  */
 public abstract sealed class ClusterModel permits LoopContext {
-    /** An agent that has said nothing of its node's data so long after its process was first heard of is of an earlier release. */
+    /** An agent that has not reported its node's data so long after the process was first seen cannot read it. */
     public static final long DATA_IS_TOLD_WITHIN_MILLIS = 3000;
 
     private final ControlOptions options;

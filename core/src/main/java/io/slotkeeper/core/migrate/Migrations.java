@@ -14,6 +14,7 @@ import io.slotkeeper.core.membership.LastCopies;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -89,7 +90,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public boolean mayTrimAtTakeover(Node node) {
-        return context.sight(node).view().filter(NodeView::mayTrimAtTakeover).isPresent();
+        return context.news().has(node, Capability.MAY_HIDE_KEYS);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -92,16 +93,13 @@ final class OwnerChange {
         NodeSight sight = context.sight(replica);
         boolean ofTarget = shard.id().equals(move.to());
         if (sight.view().isEmpty()) {
-            return ofTarget
-                    && !sight.isSupplanted()
-                    && context.sight(shard.primary())
-                            .view()
-                            .filter(NodeView::mayBeValkey)
-                            .isPresent();
+            return ofTarget && !sight.isSupplanted() && context.news().has(shard.primary(), Capability.VALKEY_CLUSTER);
         }
         NodeView last = sight.view().get();
         SlotSet atStake = shard.id().equals(move.from()) ? SlotSet.all() : move.slots();
-        return last.role() == NodeRole.PRIMARY && last.mayBeValkey() && (ofTarget || imports(last, atStake));
+        return last.role() == NodeRole.PRIMARY
+                && context.news().has(replica, Capability.VALKEY_CLUSTER)
+                && (ofTarget || imports(last, atStake));
     }
 
     private static boolean imports(NodeView node, SlotSet slots) {

@@ -121,13 +121,9 @@ public record NodeView(
         return implies(Capability.SPREADS_BANS);
     }
 
-    public boolean mayHideKeys() {
-        return implies(Capability.MAY_HIDE_KEYS);
-    }
-
     /** Whether a takeover may delete keys of slots that the node does not own: Redis 8.4 does for those that its primary last moved by itself. */
     public boolean mayTrimAtTakeover() {
-        return mayHideKeys();
+        return implies(Capability.MAY_HIDE_KEYS);
     }
 
     /** A primary that owns slots of a shard; any primary if the shard has none. */

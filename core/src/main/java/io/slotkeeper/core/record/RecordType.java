@@ -58,11 +58,6 @@ public enum RecordType {
     OUTSIDE_ADDRESS_CHANGED(60, OutsideAddressChanged.class, FeatureLevel.V0_2),
     DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2);
 
-    /** The newest level that this release reads. */
-    public static final int NEWEST_LEVEL = FeatureLevel.LATEST;
-    /** The newest level that the release before reads. */
-    public static final int LEVEL_BEFORE = FeatureLevel.ROLLBACK;
-
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));
 

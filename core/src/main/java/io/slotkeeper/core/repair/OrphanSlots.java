@@ -10,6 +10,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ForeignChangePolicy;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -170,8 +171,7 @@ final class OrphanSlots {
     }
 
     private boolean mayHideKeys(Node node, Orphan orphan) {
-        return mark(node, orphan.slot).isEmpty()
-                && context.sight(node).view().filter(NodeView::mayHideKeys).isPresent();
+        return mark(node, orphan.slot).isEmpty() && context.news().has(node, Capability.MAY_HIDE_KEYS);
     }
 
     private void reopen(Work begun, Node target) {

@@ -57,14 +57,14 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 .isPresent();
     }
 
-    /** Whether the node's agent has said how old its data is, or is too old itself to do so. */
+    /** Whether the node's agent has reported its replication history, or has had enough time to read it. */
     boolean isDataKnown() {
         return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
     }
 
     /**
      * Whether this primary has restarted and the replica's data was last reported before that. Later reports may have been lost, so that one
-     * proves nothing. Agents of 0.1.0 send none.
+     * proves nothing.
      */
     boolean awaitsDataReportOf(NodeSight replica) {
         return reported.isUnproven()

@@ -8,6 +8,7 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FenceValue;
@@ -158,7 +159,8 @@ final class Repairs {
         return c.context().state().map().shards().stream()
                 .map(shard -> c.context().sight(shard.primary()))
                 .filter(primary -> !primary.isDead())
-                .flatMap(primary -> primary.view().filter(NodeView::mayBeValkey).stream())
+                .filter(primary -> c.context().news().has(primary.node(), Capability.VALKEY_CLUSTER))
+                .flatMap(primary -> primary.view().stream())
                 .flatMap(primary -> primary.looseEnds().openSlots().stream())
                 .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING
                         && open.peer().equals(c.sight().id()));

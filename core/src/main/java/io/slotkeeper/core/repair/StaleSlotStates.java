@@ -6,6 +6,7 @@ import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -28,7 +29,7 @@ final class StaleSlotStates {
      * and their owner would delete its keys. The imported keys stay, and the owner's MIGRATING state points to them.
      */
     static Optional<Order> endStaleImports(ClusterModel model, NodeSight target) {
-        if (!target.isUpAs(NodeRole.PRIMARY) || !target.view().orElseThrow().mayBeValkey()) {
+        if (!target.isUpAs(NodeRole.PRIMARY) || !model.news().has(target.node(), Capability.VALKEY_CLUSTER)) {
             return Optional.empty();
         }
         SlotSet imported = target.view().orElseThrow().looseEnds().openSlots().stream()

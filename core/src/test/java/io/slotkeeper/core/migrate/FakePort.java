@@ -12,6 +12,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.record.ApplyOutcome;
@@ -58,7 +59,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     /** Nodes that run a long script, with the slots that they said they owned before. */
     final Map<NodeId, SlotSet> busy = new HashMap<>();
     /** Of the records that all coordinators read. */
-    int level = RecordType.NEWEST_LEVEL;
+    int level = FeatureLevel.LATEST;
 
     final List<String> warnings = new ArrayList<>();
 

@@ -8,9 +8,9 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OrderType;
 import io.slotkeeper.core.protocol.Presence;
-import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.loss.Exemptions;
@@ -67,7 +67,7 @@ public class FakeCluster {
     private Optional<List<String>> trace = Optional.empty();
     private Exemptions exemptions = Exemptions.NONE;
     private long nextRequest = 1;
-    private int readableLevel = RecordType.NEWEST_LEVEL;
+    private int readableLevel = FeatureLevel.LATEST;
 
     /** No coordinators yet. Everything goes through its encoding, and what coordinators want done is kept. */
     FakeCluster(ControlOptions options, Function<FakeCluster, FakeConsensus> log) {

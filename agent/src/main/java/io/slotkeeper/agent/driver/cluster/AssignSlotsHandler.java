@@ -5,11 +5,11 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.node.ServerVersion;
 import io.slotkeeper.agent.order.OrderHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.SlotOrder;
@@ -74,7 +74,7 @@ final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
             // Refused when the node knows others already or has an epoch: then Redis settles it by itself.
             requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(order.configEpoch())));
         }
-        boolean ranges = ServerVersion.parse(view.serverVersion()).atLeast(7, 0);
+        boolean ranges = view.implies(Capability.SLOT_RANGES);
         requests.addAll(ranges ? addRanges(missing) : SlotCommands.inParts("ADDSLOTS", missing));
         boolean alone = view.knownNodes() <= 1;
         return (alone ? shortRejoin.run(requests) : node.run(requests))

@@ -8,6 +8,7 @@ import io.slotkeeper.core.context.SlotClaim;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
@@ -65,7 +66,7 @@ final class PromoteOrders {
         SlotSet claimed = stillClaimed(shard);
         List<SlotMark> marks = new ArrayList<>(OpenSlots.marksOf(context.state(), shard.id(), candidate.id()));
         marks.removeIf(mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.unmarkedSlots()));
-        if (context.sight(candidate).view().filter(NodeView::mayBeValkey).isPresent()) {
+        if (context.news().has(candidate, Capability.VALKEY_CLUSTER)) {
             // Valkey keeps the copies of these slots only while it imports them.
             OpenSlots.importsOf(context.state(), claimed).forEach(marks::add);
         }
@@ -127,9 +128,7 @@ final class PromoteOrders {
                     || context.configEpochs().mayHaveRisen(node.id());
             if (node.id().equals(election.former()) ? unknown : followsAnother && node.agentLost()) {
                 formers.add(new FormerPrimary(node.id(), Long.MAX_VALUE));
-            } else if (shared
-                    || SlotClaim.mayBeLive(view, node)
-                    || node.id().equals(election.former())) {
+            } else if (shared || SlotClaim.mayBeLive(view, node) || node.id().equals(election.former())) {
                 formers.add(new FormerPrimary(node.id(), shared ? claim + 1 : claim));
             }
         });
@@ -142,10 +141,8 @@ final class PromoteOrders {
      */
     private boolean mayInheritClaims(Shard shard, Election election, Node candidate) {
         return election.kind() == ElectionKind.FAILOVER
-                && context.sight(candidate)
-                        .view()
-                        .filter(view -> view.spreadsBans() && !view.mayBeValkey())
-                        .isPresent()
+                && context.news().has(candidate, Capability.SPREADS_BANS)
+                && !context.news().has(candidate, Capability.VALKEY_CLUSTER)
                 && context.state().map().shards().stream()
                         .anyMatch(other -> !other.id().equals(shard.id()) && context.isBanned(other.primary()));
     }
