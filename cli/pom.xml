@@ -53,10 +53,6 @@
       <artifactId>slotkeeper-coordinator</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-client</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -157,6 +157,21 @@
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>no-unused-dependency</id>
+            <configuration>
+              <ignoredNonTestScopedDependencies combine.children="append">
+                <!-- Comes with the admin client; a test checks that every diagnosis of core is classified. -->
+                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-core</ignoredNonTestScopedDependency>
+              </ignoredNonTestScopedDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>

@@ -101,7 +101,12 @@ public final class Restore {
                 checkKeyCount(plan, target, watch);
                 problems.addAll(new DeclarationRestorer(client, listener)
                         .declare(plan.declarations(), options.has(Flag.FORCE)));
-                repairLosses(plan, target, watch);
+                try {
+                    repairLosses(plan, target, watch);
+                } catch (RestoreFailure e) {
+                    // A forced maxmemory has evicted keys. Resuming would evict others.
+                    problems.add("After the settings were restored, " + e.getMessage() + ".");
+                }
                 mark.remove();
             }
         }
