@@ -1,4 +1,4 @@
-package io.slotkeeper.bench;
+package io.slotkeeper.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
