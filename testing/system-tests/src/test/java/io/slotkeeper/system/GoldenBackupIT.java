@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class GoldenBackupIT {
     private static final Path GOLDEN =
-            Path.of("src/test/resources/golden/0.2.0").toAbsolutePath();
+            Path.of("../../cli/src/test/resources/golden/0.2.0").toAbsolutePath();
     private static final long EXPIRY_MILLIS =
             Instant.parse("2100-01-01T00:00:00Z").toEpochMilli();
     private static final Instant EXPIRED_BY = Instant.parse("2027-01-01T21:46:00Z");
