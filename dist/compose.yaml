@@ -6,7 +6,7 @@
 #
 # Each node is a host (h1 to h6) on which a redis-server and its agent run, as in production: they share its address and its processes,
 # so that the agent sees a server die and can end one that hangs. Nodes tell clients their addresses, so these are fixed; on Linux a client
-# on this machine reaches them. Nobody needs a certificate or a token here: docs/production.md has what a network of others needs.
+# on this machine reaches them. This setup uses no certificates or tokens; docs/production.md covers shared networks.
 name: slotkeeper
 
 x-host: &host

@@ -52,7 +52,7 @@ final class DrillRun {
     /**
      * Makes it, and waits until the cluster is healthy again.
      *
-     * @throws io.slotkeeper.commandline.CommandFailure if it is refused, nobody took over, or the cluster does not get healthy
+     * @throws io.slotkeeper.commandline.CommandFailure if the fault is refused, no replica takes over, or the cluster stays unhealthy
      */
     DrillOutcome make(DrilledFault fault) {
         DrillTarget target = DrillTarget.of(cluster.status(), settings.shard().orElse(""));

@@ -156,7 +156,7 @@ final class ClusterPromotion implements Promotion {
 
     /**
      * The marks come with the promotion, in one step: a moved key must never look missing. A node that is promoted already has
-     * them, and Valkey 9 ends by a failed assertion when a primary with replicas is told of slots within a transaction.
+     * them, and Valkey 9 fails an assertion when a primary with replicas receives slot commands in a transaction.
      */
     private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = TakeoverCommands.around(takeover, slots, node);
