@@ -1,5 +1,6 @@
 package io.slotkeeper.core.adopt;
 
+import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
@@ -99,7 +100,7 @@ public final class Adoption {
                     "Slotkeeper is " + charge().words() + "; hand the cluster back first: `slotkeeper release`");
         } else {
             Optional<List<Shard>> reading = ClusterReading.read(context.state().map(), sights());
-            if (reading.filter(shards -> !shards.isEmpty()).isEmpty()) {
+            if (reading.filter(this::isCompleteEnough).isEmpty()) {
                 refuseToObserve(requestId);
             } else {
                 change(
@@ -111,6 +112,13 @@ public final class Adoption {
                         CustodyTexts.shards(reading.get()));
             }
         }
+    }
+
+    /** Slots without an owner may belong to a node whose agent is silent. A map without them would mislead clients. */
+    private boolean isCompleteEnough(List<Shard> shards) {
+        int slots = shards.stream().mapToInt(shard -> shard.slots().size()).sum();
+        return slots == KeySlot.SLOTS
+                || (!shards.isEmpty() && AdoptionCheck.absences(sights()).isEmpty());
     }
 
     private void refuseToObserve(long requestId) {

@@ -265,6 +265,16 @@ class CustodyScenarioTest {
         assertThat(refused(cluster, CustodyWish.OBSERVE)).contains("(a1) is not guarded: its agent is silent");
     }
 
+    @Test
+    void observeIsRefusedWhileAWholeShardIsSilent() {
+        StagedCluster cluster = StagedCluster.running(3, 0);
+        cluster.agent("a2").stop();
+        cluster.run(3000);
+
+        assertThat(refused(cluster, CustodyWish.OBSERVE)).contains("(a2) is not guarded: its agent is silent");
+        assertThat(cluster.map().shards()).isEmpty();
+    }
+
     /** An agent reports before its node has answered it, and the status lists it from then on. */
     @Test
     void anAgentThatHasJustStartedIsWaitedFor() {
