@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * One of the last components of a message, an {@code Optional}, which a later release has added: without a value it takes no byte, and where the
- * bytes end before it, it has none. So one has a value only if all before it have.
+ * Marks a trailing {@code Optional} component that a later release added to a message. An empty value is encoded as
+ * zero bytes, and a message that ends before the component decodes as empty. Such a component can therefore have a
+ * value only if all added components before it have one.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

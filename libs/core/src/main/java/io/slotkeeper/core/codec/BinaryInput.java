@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Reads what {@link BinaryOutput} wrote. Every method throws {@link MalformedEncodingException} when the bytes end too
- * early or stand for no valid value. For one thread.
+ * Reads the encoding that {@link BinaryOutput} writes. Every method throws {@link MalformedEncodingException} if the
+ * input ends too early or contains an invalid value. Not thread-safe.
  */
 public final class BinaryInput {
     private final ByteBuffer buffer;
@@ -101,21 +101,21 @@ public final class BinaryInput {
         return get(() -> new Address(getText(), getInt()));
     }
 
-    /** Reads all that is left as one message, whose own rules count as rules of the encoding. */
+    /** Reads all remaining bytes as one message. A message that fails its own validation counts as malformed. */
     public <T> T getWhole(Function<BinaryInput, T> message) {
         T value = get(() -> message.apply(this));
         expectEnd();
         return value;
     }
 
-    /** Whether anything is left: what later releases have added to the end of a message. */
+    /** Returns whether bytes remain, such as fields that a later release has appended to the message. */
     public boolean hasMore() {
         return buffer.hasRemaining();
     }
 
     private void expectEnd() {
         if (buffer.hasRemaining()) {
-            throw new MalformedEncodingException(buffer.remaining() + " bytes too many");
+            throw new MalformedEncodingException(buffer.remaining() + " unexpected bytes after the end of the message");
         }
     }
 

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Writes the building blocks of the binary encoding: big-endian numbers, UTF-8 text and collections with a 32-bit
- * length before them. The counterpart is {@link BinaryInput}. For one thread.
+ * Writes the primitives of the binary encoding: big-endian numbers, and UTF-8 text and collections with a 32-bit length
+ * prefix. {@link BinaryInput} reads them. Not thread-safe.
  */
 public final class BinaryOutput {
     private byte[] bytes = new byte[128];
     private int length;
 
-    /** Makes the encoding longer, and returns where the new bytes begin. */
+    /** Grows the output by that many bytes, and returns the offset of the first new byte. */
     private int extend(int more) {
         int at = length;
         length = Math.addExact(length, more);

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * An {@code Optional} as the first reports of agents had it: a missing node id is an empty text, and before anything else a boolean says
- * whether it is there.
+ * Marks an {@code Optional} that keeps the encoding of the original node report format. An empty node id is written as
+ * an empty string. Any other type is preceded by a boolean that is true if a value follows.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -20,16 +20,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The encoding of Java records: their components in order, each as its type is written. So the components of a record that is stored or sent
- * <em>are</em> its format, and their order and types stay as they are from the first release on.
+ * Encodes a Java record as its components, in declaration order. The components of a record that is stored or sent
+ * <em>are</em> therefore its format: their order and types must not change once released.
  *
  * <pre>
- * int, long, boolean, text, enum, slots     as {@link BinaryOutput} writes them
- * a number with a fraction                  its text
- * a record                                  its components
- * a list, a set                             how many, then each
- * a map                                     how many, then key and value of each, sorted
- * an Optional                               as a list of none or one, but for {@link Addition} and {@link EarlyOptional}
+ * type                                  encoding
+ * int, long, boolean, String, enum,     as {@link BinaryOutput} writes them
+ *   SlotSet
+ * Double                                its decimal text
+ * record                                its components
+ * List, Set                             the size, then each element
+ * Map                                   the size, then each key and value, sorted by key
+ * Optional                              a list of zero or one elements, unless it is annotated
+ *                                       with {@link Addition} or {@link EarlyOptional}
  * </pre>
  *
  * <p>Stateless.
@@ -60,15 +63,15 @@ public final class FieldCodec {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Reads a record that {@link #write} wrote.
      *
-     * @throws MalformedEncodingException if the bytes are no such record
+     * @throws MalformedEncodingException if the bytes are not a valid record of that type
      */
     public static <T extends Record> T read(BinaryInput in, Class<T> type) {
         return type.cast(RECORDS.get(type).read(in));
     }
 
-    /** How values of one type are written and read. */
+    /** Writes and reads the values of one type. */
     private interface Form {
         void write(BinaryOutput out, Object value);
 
@@ -77,7 +80,7 @@ public final class FieldCodec {
 
     private record PlainForm<T>(BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader) implements Form {
         @Override
-        @SuppressWarnings("unchecked") // the components of a record have the type that the form was looked up by
+        @SuppressWarnings("unchecked") // safe: the codec was looked up by the declared type of the component
         public void write(BinaryOutput out, Object value) {
             writer.accept(out, (T) value);
         }
@@ -221,7 +224,7 @@ public final class FieldCodec {
         return new PlainForm<Enum<?>>((out, value) -> out.putText(value.name()), in -> {
             String name = in.getText();
             if (!byName.containsKey(name)) {
-                throw new MalformedEncodingException("no " + type.getSimpleName() + " is called " + name);
+                throw new MalformedEncodingException("unknown " + type.getSimpleName() + " constant " + name);
             }
             return byName.get(name);
         });

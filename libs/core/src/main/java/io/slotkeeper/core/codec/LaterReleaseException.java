@@ -1,10 +1,12 @@
 package io.slotkeeper.core.codec;
 
-/** The bytes are sound, and only a later release reads them. */
+/** Thrown when the bytes are intact, but use a format that only a later release can read. */
 public final class LaterReleaseException extends MalformedEncodingException {
     private static final long serialVersionUID = 1L;
 
-    /** @param what is not known to this release */
+    /**
+     * @param what the format or type that this release does not know
+     */
     public LaterReleaseException(String what) {
         super(what + " is not known to this release; start a newer slotkeeper");
     }

@@ -1,6 +1,9 @@
 package io.slotkeeper.core.codec;
 
-/** Bytes that no release of Slotkeeper up to this one could have written. Fatal for the file or message they are in. */
+/**
+ * Thrown for bytes that neither this release nor an earlier one could have written. The file or message that contains
+ * them is unusable.
+ */
 public class MalformedEncodingException extends RuntimeException {
     public MalformedEncodingException(String message) {
         super(message);

@@ -6,8 +6,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The text of a file as editors and shells save it: UTF-8, or whatever a byte-order mark at its beginning says. The mark is no part
- * of the text.
+ * Decodes text files as editors and shells save them: as UTF-8, unless a leading byte-order mark indicates another
+ * encoding. The byte-order mark is removed.
  */
 public final class SavedText {
     private static final char MARK = '\uFEFF';
@@ -17,18 +17,19 @@ public final class SavedText {
     /**
      * Decodes a whole file.
      *
-     * @throws MalformedEncodingException if it is neither; the message says what to do and nothing of the content
+     * @throws MalformedEncodingException if the file is not valid text. The message names the remedy and never quotes
+     *     the content
      */
     public static String decode(byte[] bytes) {
         Charset charset = charset(bytes);
         try {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {
-                throw new MalformedEncodingException("it holds zero bytes, as UTF-16 does; save it as text in UTF-8");
+                throw new MalformedEncodingException("it contains NUL bytes and may be UTF-16; save it as UTF-8 text");
             }
             return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            throw new MalformedEncodingException("it is no text in " + charset + "; save it as text in UTF-8", e);
+            throw new MalformedEncodingException("it is not valid " + charset + " text; save it as UTF-8 text", e);
         }
     }
 

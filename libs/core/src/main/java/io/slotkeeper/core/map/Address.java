@@ -3,9 +3,9 @@ package io.slotkeeper.core.map;
 import java.util.Objects;
 
 /**
- * Where something listens.
+ * A network address.
  *
- * @param host address or name
+ * @param host IP address or host name
  * @param port 0 to 65535
  */
 public record Address(String host, int port) {

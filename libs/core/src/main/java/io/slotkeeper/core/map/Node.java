@@ -3,14 +3,14 @@ package io.slotkeeper.core.map;
 import java.util.Objects;
 
 /**
- * One Redis server process and where to reach it.
+ * A Redis server and its address.
  *
- * @param id its cluster node id
- * @param host address that clients and other nodes reach it at
- * @param port client port, 1 to 65535
- * @param busPort cluster bus port, 1 to 65535
- * @param zone failure domain, empty when unknown
- * @param agent stable name of the agent beside it
+ * @param id the cluster node id
+ * @param host the address at which clients and other nodes reach the node
+ * @param port the client port, 1 to 65535
+ * @param busPort the cluster bus port, 1 to 65535
+ * @param zone the failure domain; empty if unknown
+ * @param agent the stable name of the node's agent
  */
 public record Node(NodeId id, String host, int port, int busPort, String zone, String agent) {
     public Node {
@@ -28,12 +28,12 @@ public record Node(NodeId id, String host, int port, int busPort, String zone, S
         }
     }
 
-    /** {@code host:port}. */
+    /** Returns {@code host:port}. */
     public String address() {
         return host + ":" + port;
     }
 
-    /** For people: {@code host:port (agent)}. */
+    /** Returns the name used in messages: {@code host:port (agent)}. */
     public String label() {
         return address() + " (" + agent + ")";
     }

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.map;
 
 /**
- * The cluster node id of a Redis server process, as {@code CLUSTER MYID} prints it.
+ * The cluster node id of a Redis server, as {@code CLUSTER MYID} returns it.
  *
  * @param hex 40 lower-case hexadecimal digits
  */
@@ -15,7 +15,7 @@ public record NodeId(String hex) implements Comparable<NodeId> {
         }
     }
 
-    /** Without a pattern: reports name many nodes, and come often. */
+    /** Avoids a regular expression, because heartbeats are frequent and contain many node ids. */
     private static boolean isNodeId(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -26,7 +26,7 @@ public record NodeId(String hex) implements Comparable<NodeId> {
         return text.length() == LENGTH;
     }
 
-    /** Spelled out: those of a record go through method handles, which the JVM's first compiler leaves slow. */
+    /** Written by hand: the generated methods of a record use method handles, which are slow under the C1 compiler. */
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId that && hex.equals(that.hex);
@@ -42,7 +42,7 @@ public record NodeId(String hex) implements Comparable<NodeId> {
         return hex.compareTo(other.hex);
     }
 
-    /** The first eight digits: enough for people to tell nodes apart. */
+    /** Returns the first eight digits, which are enough to identify a node in messages. */
     public String abbreviated() {
         return hex.substring(0, 8);
     }

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One primary, its replicas, and the slots they own.
+ * A primary, its replicas, and the slots that they own.
  *
  * @param id {@code s1}, {@code s2}, …
- * @param epoch shard epoch of the present primary; 1 for the first
- * @param slots what the shard owns
- * @param state what it is going through
- * @param primary the node that accepts writes when {@code state} is active
- * @param replicas the other nodes, in node id order
+ * @param epoch the shard epoch of the current primary; 1 for the first primary
+ * @param slots the slots that the shard owns
+ * @param state the lifecycle state
+ * @param primary the node that accepts writes while the shard is active
+ * @param replicas the other nodes, sorted by node id
  */
 public record Shard(String id, long epoch, SlotSet slots, ShardState state, Node primary, List<Node> replicas) {
     public Shard {
@@ -26,7 +26,7 @@ public record Shard(String id, long epoch, SlotSet slots, ShardState state, Node
         replicas = replicas.stream().sorted((a, b) -> a.id().compareTo(b.id())).toList();
     }
 
-    /** Primary first, then the replicas. */
+    /** Returns the primary, followed by the replicas. */
     public Stream<Node> nodes() {
         return Stream.concat(Stream.of(primary), replicas.stream());
     }
@@ -52,8 +52,8 @@ public record Shard(String id, long epoch, SlotSet slots, ShardState state, Node
     }
 
     /**
-     * The shard after a promotion: the old primary becomes a replica, unless it is promoted itself because it had been demoted
-     * by mistake.
+     * Returns the shard after a promotion. The old primary becomes a replica, unless it is the promoted node itself.
+     * That happens when a primary was demoted by mistake and is elected again.
      *
      * @throws IllegalArgumentException if the node is not in this shard
      */
@@ -69,7 +69,7 @@ public record Shard(String id, long epoch, SlotSet slots, ShardState state, Node
         return new Shard(id, newEpoch, slots, ShardState.ACTIVE, next, others);
     }
 
-    /** The shard with the present particulars of one of its nodes; unchanged when the node is not in it. */
+    /** Returns a copy with updated details for one node. The shard is unchanged if the node is not a member. */
     public Shard withNode(Node node) {
         Node newPrimary = primary.id().equals(node.id()) ? node : primary;
         List<Node> newReplicas =

@@ -2,7 +2,7 @@ package io.slotkeeper.core.map;
 
 import java.util.Comparator;
 
-/** Orders shard ids as people count: s2 before s10. */
+/** Sorts shard ids numerically, so that s2 comes before s10. */
 public final class ShardIdOrder implements Comparator<String> {
     public static final ShardIdOrder INSTANCE = new ShardIdOrder();
 

@@ -2,20 +2,20 @@ package io.slotkeeper.core.map;
 
 import java.util.Locale;
 
-/** What a shard is going through. The names are part of the encoding of records. */
+/** The lifecycle state of a shard. The names are stored in log records. */
 public enum ShardState {
-    /** Its nodes are being joined; it accepts no writes yet. */
+    /** The nodes are being joined together. The shard does not accept writes yet. */
     FORMING,
-    /** Its primary serves. */
+    /** The primary is serving. */
     ACTIVE,
-    /** A new primary is elected after the loss of the old one, and not yet verified. */
+    /** The old primary has failed. A new primary is elected, but its promotion is not verified yet. */
     FAILING_OVER,
-    /** A planned promotion is under way; the old primary still serves, with writes paused at the end. */
+    /** A planned promotion is in progress. The old primary still serves, and pauses writes for the final step. */
     SWITCHING_OVER,
-    /** The primary and all replicas are gone. */
+    /** The primary and all replicas are down. */
     LOST;
 
-    /** The name in frames and on screens: {@code failing-over}. */
+    /** Returns the name used in stream frames and user output, such as {@code failing-over}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who owns which slot, at one version. Immutable and safe for any thread; a copy shares the slot table unless slots
- * change hands.
+ * One version of the assignment of slots to shards. Immutable and thread-safe. A new version shares the slot table of
+ * the previous one unless a slot changes its owner.
  */
 public final class SlotMap {
     private static final SlotMap EMPTY =
@@ -51,30 +51,30 @@ public final class SlotMap {
         this.lostNodes = lost;
     }
 
-    /** The map before the first change: version 0, no shards. */
+    /** Returns the initial map: version 0, without shards. */
     public static SlotMap empty() {
         return EMPTY;
     }
 
     /**
-     * A map as a snapshot describes it.
+     * Creates a map from the contents of a snapshot.
      *
-     * @throws IllegalArgumentException if two shards own one slot, or have one id
+     * @throws IllegalArgumentException if two shards own the same slot or have the same id
      */
     public static SlotMap of(long version, Collection<Shard> shards, List<SlotMove> migrations) {
         NavigableMap<String, Shard> byId = new TreeMap<>(ShardIdOrder.INSTANCE);
         for (Shard shard : shards) {
             if (byId.put(shard.id(), shard) != null) {
-                throw new IllegalArgumentException("shard " + shard.id() + " stands twice in the slot map");
+                throw new IllegalArgumentException("shard " + shard.id() + " appears twice in the slot map");
             }
         }
         return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>());
     }
 
     /**
-     * The map after a change.
+     * Returns the map that results from applying a change.
      *
-     * @throws IllegalArgumentException if the change is not the next version, or leaves a slot with two owners
+     * @throws IllegalArgumentException if the change is not for the next version, or gives a slot two owners
      */
     public SlotMap apply(SlotMapDelta delta) {
         if (delta.version() != version + 1) {
@@ -97,20 +97,20 @@ public final class SlotMap {
     }
 
     /**
-     * The same map, but clients outside reach the nodes at other addresses.
+     * Returns a copy with other external addresses, which clients outside the cluster's network use.
      *
-     * @param addresses by the name of the node's agent; nodes that are not named have none but their own
+     * @param addresses the addresses by agent name. A node that is not listed has only its own address
      */
     public SlotMap withOutside(SortedMap<String, Address> addresses) {
         return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses));
     }
 
-    /** Where clients outside reach nodes, by the name of the agent; nodes that have none but their own are missing. */
+    /** Returns the external addresses by agent name. Nodes without an external address are not listed. */
     public SortedMap<String, Address> outside() {
         return Collections.unmodifiableSortedMap(outside);
     }
 
-    /** Where clients outside reach a node, if that is not its own address. */
+    /** Returns the external address of a node, or empty if the node has only its own address. */
     public Optional<Address> outsideOf(Node node) {
         return Optional.ofNullable(outside.get(node.agent()));
     }
@@ -131,12 +131,12 @@ public final class SlotMap {
         return owners;
     }
 
-    /** Grows by one with every change; 0 before the first. */
+    /** Returns the version, which starts at 0 and increases by one with every change. */
     public long version() {
         return version;
     }
 
-    /** All shards in the order of their ids (s2 before s10). */
+    /** Returns all shards, sorted by id (s2 before s10). */
     public Collection<Shard> shards() {
         return inOrder;
     }
@@ -145,44 +145,44 @@ public final class SlotMap {
         return Optional.ofNullable(shards.get(id));
     }
 
-    /** Tells somebody who has named a shard that does not exist which ones do. */
+    /** Returns the error text for an unknown shard id. The text lists the shards that exist. */
     public String noShard(String id) {
         String others =
                 shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
         return "there is no shard '" + id + "'; " + others;
     }
 
-    /** Slots on their way: each is still owned by the shard that it comes from. */
+    /** Returns the slot migrations in progress. The source shard still owns these slots. */
     public List<SlotMove> migrations() {
         return migrations;
     }
 
     /**
-     * The shard that owns a slot, if one does.
+     * Returns the shard that owns a slot, if any.
      *
-     * @throws IllegalArgumentException if the number is not a slot
+     * @throws IllegalArgumentException if the number is not a valid slot
      */
     public Optional<Shard> ownerOf(int slot) {
         String owner = owners[SlotRange.checkSlot(slot)];
         return owner == null ? Optional.empty() : shard(owner);
     }
 
-    /** The shard that a node is in, as primary or replica. */
+    /** Returns the shard in which a node is the primary or a replica. */
     public Optional<Shard> shardOf(NodeId node) {
         return Optional.ofNullable(shardsOfNodes.get(node));
     }
 
-    /** Number of nodes in all shards. */
+    /** Returns the number of nodes in all shards. */
     public int nodeCount() {
         return shardsOfNodes.size();
     }
 
-    /** Number of nodes in lost shards. */
+    /** Returns the number of nodes in lost shards. */
     public int lostNodeCount() {
         return lostNodes;
     }
 
-    /** Whether every one of the 16384 slots has an owner. */
+    /** Returns whether each of the 16384 slots has an owner. */
     public boolean coversAllSlots() {
         return inOrder.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
     }

@@ -5,13 +5,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One published change of the slot map. It names whole shards, which replace those with the same id.
+ * A published change to the slot map. It contains whole shards, each of which replaces the shard with the same id.
  *
- * @param version the version that the map has after the change
- * @param cause stable reason code
- * @param shards the shards that are new or differ
- * @param removedShards ids of the shards that are gone
- * @param migrations all open migrations after the change; absent when they stay as they are
+ * @param version the version of the map after the change
+ * @param cause the stable reason code
+ * @param shards the shards that were added or changed
+ * @param removedShards the ids of the shards that were removed
+ * @param migrations all slot migrations in progress after the change; absent if they are unchanged
  */
 public record SlotMapDelta(
         long version,
@@ -26,7 +26,7 @@ public record SlotMapDelta(
         removedShards = List.copyOf(removedShards);
     }
 
-    /** A change that leaves the open migrations as they are. */
+    /** Creates a change that does not affect the slot migrations in progress. */
     public SlotMapDelta(long version, String cause, List<Shard> shards, List<String> removedShards) {
         this(version, cause, shards, removedShards, Optional.empty());
     }

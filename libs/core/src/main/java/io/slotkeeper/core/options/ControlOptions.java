@@ -6,16 +6,16 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.LeaseTiming;
 
 /**
- * What the control loop is told at its start.
+ * The configuration of the control loop.
  *
- * @param wanted shards and replicas that a new cluster is to have; an existing one keeps what its log says
- * @param detection when silence means something
- * @param failover when the leader acts by itself
- * @param leases how long leases last, and what goes with them; the same on all coordinators
- * @param policies what is done where people may differ in what they want
- * @param adopt form no cluster: one that runs is to be observed or adopted
- * @param warmUpRounds how often a new leader exercises the paths that a failover takes at once, 0 to 10000
- * @param migration budgets for moving slots
+ * @param wanted the size of a new cluster. An existing cluster keeps the size in its log
+ * @param detection the timeouts of failure detection
+ * @param failover the conditions for automatic failovers
+ * @param leases the lease duration and the related timeouts; must be the same on all coordinators
+ * @param policies the behavior that operators can choose
+ * @param adopt do not form a cluster, because a running cluster will be observed or adopted
+ * @param warmUpRounds how many JIT warm-up rounds of the failover code a new leader runs right away, 0 to 10000
+ * @param migration the limits for slot migrations
  */
 public record ControlOptions(
         ClusterSettings wanted,
@@ -26,7 +26,7 @@ public record ControlOptions(
         boolean adopt,
         int warmUpRounds,
         MigrationOptions migration) {
-    /** The JVM compiles a method when it has been called 256 times. */
+    /** Just above 256, the number of calls after which the JVM compiles a method. */
     private static final int WARM_UP_ROUNDS = 260;
 
     public ControlOptions {
@@ -35,7 +35,7 @@ public record ControlOptions(
         }
     }
 
-    /** The defaults, for a cluster of the wanted size. */
+    /** Returns the default options for a cluster of that size. */
     public static ControlOptions of(ClusterSettings wanted) {
         return new ControlOptions(
                 wanted,
@@ -48,32 +48,32 @@ public record ControlOptions(
                 MigrationOptions.DEFAULTS);
     }
 
-    /** A copy with other guards. */
+    /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
         return new ControlOptions(wanted, detection, other, leases, policies, adopt, warmUpRounds, migration);
     }
 
-    /** A copy with other leases. */
+    /** Returns a copy with another lease timing. */
     public ControlOptions withLeases(LeaseTiming other) {
         return new ControlOptions(wanted, detection, failover, other, policies, adopt, warmUpRounds, migration);
     }
 
-    /** A copy with other policies. */
+    /** Returns a copy with other policies. */
     public ControlOptions withPolicies(Policies other) {
         return new ControlOptions(wanted, detection, failover, leases, other, adopt, warmUpRounds, migration);
     }
 
-    /** A copy that forms no cluster, or does. */
+    /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
     public ControlOptions withAdopt(boolean wish) {
         return new ControlOptions(wanted, detection, failover, leases, policies, wish, warmUpRounds, migration);
     }
 
-    /** A copy with another number of rounds at the start. */
+    /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
         return new ControlOptions(wanted, detection, failover, leases, policies, adopt, rounds, migration);
     }
 
-    /** A copy with other budgets for moving slots. */
+    /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
         return new ControlOptions(wanted, detection, failover, leases, policies, adopt, warmUpRounds, other);
     }

@@ -1,9 +1,14 @@
 package io.slotkeeper.core.options;
 
-/** What is done about slots that somebody moves by other means than Slotkeeper, and about declarations that somebody changes at one node. */
+/**
+ * How Slotkeeper reacts to changes made outside it: slots that were moved by another tool, and managed users, settings
+ * or functions that were changed on one node.
+ */
 public enum ForeignChangePolicy {
-    /** Slots go back to the shard that they are of, with their keys, by an operation; the node gets what is declared. */
+    /**
+     * Undoes the change. An operation moves the slots back with their keys, and the node gets the managed value again.
+     */
     REVERT,
-    /** Slots stay where they are; all nodes get what was changed. */
+    /** Accepts the change. The slots stay where they are, and all nodes get the changed value. */
     ADOPT
 }

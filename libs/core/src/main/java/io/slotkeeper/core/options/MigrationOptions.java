@@ -3,23 +3,27 @@ package io.slotkeeper.core.options;
 import io.slotkeeper.core.protocol.MoveLimits;
 
 /**
- * Budgets of the migrator.
+ * The limits for slot migrations.
  *
- * @param windowSlots most slots of one window, 1 to 1024
- * @param windowsPerPair windows that may be open between two shards: one moves while others are marked or closed; 1 to 16
- * @param sourcesPerTarget sources that may send keys to one target at a time, 1 to 1000
- * @param sources sources that may send keys at a time, in the whole cluster, 1 to 1000
- * @param maxBlockMillis how long one batch may block a node, 1 to 1000
- * @param atomic whether servers that can are to move whole slots by themselves
+ * @param windowSlots the maximum number of slots in a batch, 1 to 1024
+ * @param windowsPerPair the maximum number of open batches between two shards, 1 to 16. One batch moves keys while the
+ *     others are being prepared or closed
+ * @param sourcesPerTarget the maximum number of sources that send keys to one target at a time, 1 to 1000
+ * @param sources the maximum number of sources that send keys at a time in the whole cluster, 1 to 1000
+ * @param maxBlockMillis how long one batch of keys may block a node, 1 to 1000
+ * @param atomic whether to use atomic slot migration on servers that support it
  */
 public record MigrationOptions(
         int windowSlots, int windowsPerPair, int sourcesPerTarget, int sources, long maxBlockMillis, boolean atomic) {
-    /** 1024 slots, 3 windows, one source to a target, 16 sources in all, 20 ms; keys are copied. */
+    /**
+     * The defaults: 1024 slots per batch, 3 batches per pair, 1 source per target, 16 sources in total, 20 ms, and no
+     * atomic migration.
+     */
     public static final MigrationOptions DEFAULTS = new MigrationOptions(1024, 3, 1, 16, 20, false);
 
     public MigrationOptions {
-        check("windowSlots", windowSlots, 1, 1024);
-        check("windowsPerPair", windowsPerPair, 1, 16);
+        check("batchSlots", windowSlots, 1, 1024);
+        check("batchesPerPair", windowsPerPair, 1, 16);
         check("sourcesPerTarget", sourcesPerTarget, 1, 1000);
         check("sources", sources, 1, 1000);
         check("maxBlockMillis", maxBlockMillis, 1, MoveLimits.LONGEST_BLOCK_MILLIS);

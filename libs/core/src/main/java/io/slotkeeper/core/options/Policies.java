@@ -3,13 +3,13 @@ package io.slotkeeper.core.options;
 import io.slotkeeper.core.plan.Grouping;
 
 /**
- * What is done where people may differ in what they want; the same on all coordinators.
+ * The behavior that operators can choose. It must be the same on all coordinators.
  *
- * @param writeSafety what stops a primary that is cut off from everybody
- * @param shardLoss what is done about a shard whose nodes are all gone
- * @param foreignChange what is done about slots that somebody moves by other means, and declarations that are changed at one node
- * @param spares what is done with nodes that are in no shard
- * @param grouping which nodes of a new cluster become one shard
+ * @param writeSafety how an isolated primary is stopped from accepting writes
+ * @param shardLoss how to handle a shard whose nodes are all down
+ * @param foreignChange how to handle slots and managed configuration that were changed outside Slotkeeper
+ * @param spares how to use nodes that are in no shard
+ * @param grouping how the nodes of a new cluster are grouped into shards
  */
 public record Policies(
         WriteSafety writeSafety,
@@ -17,31 +17,31 @@ public record Policies(
         ForeignChangePolicy foreignChange,
         SparePolicy spares,
         Grouping grouping) {
-    /** What a coordinator does that nobody has told anything. */
+    /** The default policies. */
     public static final Policies DEFAULTS = new Policies(
             WriteSafety.LEASE, ShardLoss.waiting(), ForeignChangePolicy.REVERT, SparePolicy.WAIT, Grouping.SPREAD);
 
-    /** A copy with another write safety. */
+    /** Returns a copy with another write safety mode. */
     public Policies with(WriteSafety other) {
         return new Policies(other, shardLoss, foreignChange, spares, grouping);
     }
 
-    /** A copy with another policy for lost shards. */
+    /** Returns a copy with another policy for lost shards. */
     public Policies with(ShardLoss other) {
         return new Policies(writeSafety, other, foreignChange, spares, grouping);
     }
 
-    /** A copy with another policy for slots that somebody moves by other means. */
+    /** Returns a copy with another policy for changes made outside Slotkeeper. */
     public Policies with(ForeignChangePolicy other) {
         return new Policies(writeSafety, shardLoss, other, spares, grouping);
     }
 
-    /** A copy with another policy for nodes that are in no shard. */
+    /** Returns a copy with another policy for spare nodes. */
     public Policies with(SparePolicy other) {
         return new Policies(writeSafety, shardLoss, foreignChange, other, grouping);
     }
 
-    /** A copy with another grouping. */
+    /** Returns a copy with another grouping. */
     public Policies with(Grouping other) {
         return new Policies(writeSafety, shardLoss, foreignChange, spares, other);
     }

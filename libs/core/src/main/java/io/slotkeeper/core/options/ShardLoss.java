@@ -1,10 +1,10 @@
 package io.slotkeeper.core.options;
 
 /**
- * What is done about a shard whose nodes are all gone.
+ * How to handle a shard whose nodes are all down.
  *
- * @param reassign whether its slots go to the other shards, and with them the hope for its keys
- * @param afterMillis how long it must have been gone on end, 5000 to 86400000
+ * @param reassign whether to assign its slots to the other shards, which gives up its keys
+ * @param afterMillis how long the shard must be down without interruption before that, 5000 to 86400000
  */
 public record ShardLoss(boolean reassign, long afterMillis) {
     private static final long LEAST_MILLIS = 5000;
@@ -17,7 +17,7 @@ public record ShardLoss(boolean reassign, long afterMillis) {
         }
     }
 
-    /** It is waited for. */
+    /** Returns the policy that waits for a node of the shard to come back. */
     public static ShardLoss waiting() {
         return new ShardLoss(false, 60_000);
     }

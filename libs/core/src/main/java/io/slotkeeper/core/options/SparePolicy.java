@@ -1,11 +1,14 @@
 package io.slotkeeper.core.options;
 
-/** What is done with nodes that wait in no shard, once the cluster is formed. */
+/** How to use spares, which are nodes that are in no shard, after the cluster is formed. */
 public enum SparePolicy {
-    /** They wait until somebody asks for them. */
+    /** Spares stay unused until a request needs them. */
     WAIT,
-    /** They become replicas of shards that have fewer than the cluster is to have. */
+    /** Spares become replicas of shards that have fewer replicas than configured. */
     REPLICA,
-    /** The same; when no replica is missing and there are enough of them they become a shard, which gets its share of the slots. */
+    /**
+     * Like {@link #REPLICA}. If no replica is missing and there are enough spares, they also form a new shard, which
+     * gets its share of the slots.
+     */
     SHARD
 }

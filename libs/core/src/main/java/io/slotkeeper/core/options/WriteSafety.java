@@ -1,9 +1,12 @@
 package io.slotkeeper.core.options;
 
-/** What stops a primary that is cut off from everybody. */
+/** How an isolated primary is stopped from accepting writes. */
 public enum WriteSafety {
-    /** Its agent, when its lease is over. */
+    /** The agent fences the primary when its lease expires. */
     LEASE,
-    /** Its agent, and the server itself: it refuses writes while none of its replicas was heard for a second or two. */
+    /**
+     * Like {@link #LEASE}. In addition, the server itself rejects writes when no replica has acknowledged for one to
+     * two seconds.
+     */
     STRICT
 }

@@ -2,12 +2,15 @@ package io.slotkeeper.core.protocol;
 
 import java.util.Set;
 
-/** Names of addresses, for messages between agents and coordinators, and of Hazelcast member attributes. */
+/** The addresses of the messages between agents and coordinators, and the names of Hazelcast member attributes. */
 public final class AddressNames {
-    /** Agents send their heartbeats here; every coordinator listens. Body: what a {@link HeartbeatReader} reads. */
+    /**
+     * Agents send their heartbeats to this address, and every coordinator listens. {@link HeartbeatReader} decodes the
+     * body.
+     */
     public static final String HEARTBEATS = "slotkeeper.internal.heartbeats";
 
-    // Release 0.2.0 sends each section of a heartbeat as a message of its own, to these addresses.
+    // Release 0.2.0 sends each heartbeat section as a separate message to one of these addresses.
     public static final String REPORTS = "slotkeeper.internal.reports";
     public static final String OUTSIDE = "slotkeeper.internal.outside";
     public static final String DATA = "slotkeeper.internal.data";
@@ -16,26 +19,36 @@ public final class AddressNames {
     public static final String LOADS = "slotkeeper.internal.loads";
 
     /**
-     * Coordinators tell each other of their topology ports here. Body: the coordinator's id, a host that others reach it at, and the
-     * port.
+     * Coordinators announce their topology ports to each other here. The body contains the coordinator's id, a host at
+     * which others can reach it, and the port.
      */
     public static final String TOPOLOGY = "slotkeeper.internal.topology";
-    /** The leader tells here, once a second, by how many milliseconds its control loop was late at most. Body: that number. */
+    /**
+     * The leader publishes the maximum delay of its control loop here, once a second. The body is that delay in
+     * milliseconds.
+     */
     public static final String LEADER_DELAY = "slotkeeper.internal.leader-delay";
-    /** Coordinators tell each other here where their HTTP interface listens. Body: as of {@link #TOPOLOGY}. */
+    /**
+     * Coordinators announce the address of their HTTP API to each other here. The body has the format of
+     * {@link #TOPOLOGY}.
+     */
     public static final String HTTP = "slotkeeper.internal.http";
     /**
-     * Coordinators tell each other here which members they are with. Body, with blanks between: the numbers of coordinators and of members,
-     * and {@code host:port} of the oldest member and of the sender.
+     * Coordinators exchange summaries of their Hazelcast membership here. The body contains, separated by spaces: the
+     * number of coordinators, the number of members, {@code host:port} of the oldest member, and {@code host:port} of
+     * the sender.
      */
     public static final String COMPANY = "slotkeeper.internal.company";
-    /** Member attribute: stable name of the member. */
+    /** Member attribute: the stable name of the member. */
     public static final String MEMBER_NAME = "slotkeeper.name";
     /** Member attribute: {@code agent} or {@code coordinator}. */
     public static final String MEMBER_ROLE = "slotkeeper.role";
-    /** Member attribute: failure domain, empty when unknown. */
+    /** Member attribute: the failure domain; empty if unknown. */
     public static final String MEMBER_ZONE = "slotkeeper.zone";
-    /** Member attribute: {@code host:port} where a coordinator takes connections of agents and other coordinators. */
+    /**
+     * Member attribute: the {@code host:port} at which a coordinator accepts connections from agents and other
+     * coordinators.
+     */
     public static final String MEMBER_LINES = "slotkeeper.lines";
 
     private static final String LEASES = "slotkeeper.internal.leases.";
@@ -45,37 +58,55 @@ public final class AddressNames {
 
     private AddressNames() {}
 
-    /** Whether an agent may send messages there. Where certificates say who is who, all others are closed to agents. */
+    /**
+     * Returns whether agents may send messages to the address. When certificates identify the senders, agents cannot
+     * send to any other address.
+     */
     public static boolean isToldByAgents(String address) {
         return TOLD_BY_AGENTS.contains(address);
     }
 
-    /** Whether agents take leases and commands there. */
+    /** Returns whether agents receive leases or commands at the address. */
     public static boolean isServedByAgents(String address) {
         return address.startsWith(LEASES) || address.startsWith(AGENT);
     }
 
-    /** Leases for one agent process. Body: {@link LeaseGrant#encode()}; no reply. */
+    /**
+     * Returns the address at which one agent process receives leases. The body is {@link LeaseGrant#encode()}, and
+     * there is no reply.
+     */
     public static String leases(String name, String instance) {
         return LEASES + name + "." + instance;
     }
 
-    /** The term that a coordinator knows. Body: not empty; reply: the term, a blank and its {@link FeatureLevel}, in decimal digits. */
+    /**
+     * Returns the address for querying a coordinator's current term. The body must not be empty. The reply is the term,
+     * a space, and the coordinator's {@link FeatureLevel}, both in decimal.
+     */
     public static String term(String coordinator) {
         return "slotkeeper.internal.term." + coordinator;
     }
 
-    /** How many agents of the shards a coordinator hears. Body: any; reply: a number in decimal digits. */
+    /**
+     * Returns the address for querying how many agents of shard members a coordinator receives heartbeats from. The
+     * body is ignored, and the reply is a decimal number.
+     */
     public static String earshot(String coordinator) {
         return "slotkeeper.internal.earshot." + coordinator;
     }
 
-    /** Changes of the slot map that an agent is to publish on a channel of its node. Body: the frame as text; reply: empty. */
+    /**
+     * Returns the address for slot map changes that an agent publishes on a Pub/Sub channel of its node. The body is
+     * the frame as text, and the reply is empty.
+     */
     public static String frames(String agent) {
         return AGENT + agent + ".frames";
     }
 
-    /** Commands to one agent process. Body: {@link GuardedOrder#encode()}; reply: {@link CommandReply#encode()}. */
+    /**
+     * Returns the address at which one agent process receives commands. The body is {@link GuardedOrder#encode()}, and
+     * the reply is {@link CommandReply#encode()}.
+     */
     public static String agent(String name, String instance) {
         return AGENT + name + "." + instance;
     }

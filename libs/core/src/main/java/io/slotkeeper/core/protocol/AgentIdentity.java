@@ -4,14 +4,15 @@ import io.slotkeeper.core.map.Node;
 import java.util.Objects;
 
 /**
- * Who an agent is and how clients reach the node beside it.
+ * Identifies an agent, and gives the address of its node.
  *
- * @param name stable name, unique in the cluster; it outlives restarts of the agent and of the node
- * @param instance drawn at random at every start of the agent; tells two agents with one name apart
- * @param zone failure domain, empty when unknown
- * @param host address that clients and nodes reach the node at
- * @param port client port
- * @param busPort cluster bus port
+ * @param name the stable name, which is unique in the cluster and survives restarts of the agent and the node
+ * @param instance a random id that changes with every start of the agent; it distinguishes two agents with the same
+ *     name
+ * @param zone the failure domain; empty if unknown
+ * @param host the address at which clients and other nodes reach the node
+ * @param port the client port
+ * @param busPort the cluster bus port
  */
 public record AgentIdentity(String name, String instance, String zone, String host, int port, int busPort) {
     public AgentIdentity {
@@ -21,17 +22,17 @@ public record AgentIdentity(String name, String instance, String zone, String ho
         Objects.requireNonNull(host);
     }
 
-    /** Whether the server beside it listens where that node does. */
+    /** Returns whether this agent's server has the same host and port as the given node. */
     public boolean isAtAddressOf(Node node) {
         return host.equals(node.host()) && port == node.port();
     }
 
-    /** The address at which this very process takes commands. */
+    /** Returns the address at which this agent process receives commands. */
     public String commandAddress() {
         return AddressNames.agent(name, instance);
     }
 
-    /** The address at which this very process takes leases. */
+    /** Returns the address at which this agent process receives leases. */
     public String leaseAddress() {
         return AddressNames.leases(name, instance);
     }

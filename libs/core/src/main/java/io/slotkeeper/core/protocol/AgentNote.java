@@ -7,16 +7,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The {@link Heartbeat} section on the lease and the fence. Later releases may add to its end.
+ * The {@link Heartbeat} section about the agent's lease and fence. Later releases may append fields.
  *
- * @param agent stable name
- * @param instance the agent's process
- * @param leaseMillis how long the leases last that it counts with
- * @param killedRun the process of its node that it kills by itself; empty when it kills none
- * @param reason why; {@link KillReason#NONE} when it kills none
- * @param obeyed the highest {@link Rank} of a term that it has had orders or leases of
- * @param cpuLimitMillis thousandths of a core that it can count on, by its limit or its share of a contended host; 0 without either
- * @param fence the oldest fence that has ended and that a leader may not have recorded yet
+ * @param agent the stable name of the agent
+ * @param instance the id of the agent process
+ * @param leaseMillis the lease duration that the agent currently uses
+ * @param killedRun the run ID of the server process that the agent is killing on its own initiative; empty if there is
+ *     none
+ * @param reason the reason for the kill; {@link KillReason#NONE} if there is none
+ * @param obeyed the highest term, as a {@link Rank}, in any command or lease that the agent has received
+ * @param cpuLimitMillis the CPU that the agent can rely on, in millicores: its CPU limit, or its share of a contended
+ *     host; 0 if neither applies
+ * @param fence the oldest fence that has ended and that the leader may not have recorded yet
  */
 public record AgentNote(
         String agent,
@@ -52,9 +54,9 @@ public record AgentNote(
     }
 
     /**
-     * Decodes a note, also one of a later release.
+     * Decodes the section, and ignores fields that a later release has appended.
      *
-     * @throws MalformedEncodingException if the bytes are no note
+     * @throws MalformedEncodingException if the bytes are not a valid lease status
      */
     public static AgentNote decode(byte[] bytes) {
         BinaryInput in = WireFormat.open(bytes, FORMAT, "agent note");

@@ -5,18 +5,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The state of an agent and its node. It is the main section of a {@link Heartbeat}, and part of every {@link CommandReply}.
+ * The node report: the state of an agent and its node. It is the main section of a {@link Heartbeat}, and part of every
+ * {@link CommandReply}.
  *
- * @param identity who reports
- * @param sequence grows by one with every report of this agent process
- * @param sentNanos the agent's monotonic clock when it sent the report
- * @param process state of the server process
- * @param downMicros how long before this report the connection to the node broke, 0 while it answers
- * @param silentMicros age of the oldest unanswered probe, 0 when none is open
- * @param problem why the node cannot be used, {@link NodeProblem#NONE} when it can
- * @param guarding what the agent can do to guard the node
- * @param view what the node last said; absent before it first answered. While {@code process} is not
- *     {@link ProcessState#UP} this is what was true before
+ * @param identity the agent that sends the report
+ * @param sequence increases by one with every report of this agent process
+ * @param sentNanos the send time, on the agent's monotonic clock
+ * @param process the state of the server process
+ * @param downMicros the time since the connection to the node broke; 0 while the node responds
+ * @param silentMicros the age of the oldest unanswered probe; 0 if no probe is pending
+ * @param problem the reason why the node cannot be used, or {@link NodeProblem#NONE}
+ * @param guarding the agent's ability to fence or kill the node
+ * @param view the state that the node last reported; absent until the node first responds. It is stale while
+ *     {@code process} is not {@link ProcessState#UP}
  */
 public record AgentReport(
         AgentIdentity identity,
@@ -29,7 +30,10 @@ public record AgentReport(
         Guarding guarding,
         @EarlyOptional Optional<NodeView> view) {
     private static final int FORMAT = 1;
-    /** A question that is younger has just gone out, for example because the leader asked for a report between two beats. */
+    /**
+     * A younger probe has only just been sent, for example because the leader requested a report between two
+     * heartbeats.
+     */
     private static final long NOTABLE_SILENCE_MICROS = 20_000;
 
     public AgentReport {
@@ -40,14 +44,14 @@ public record AgentReport(
         Objects.requireNonNull(view);
     }
 
-    /** The same report with other words on how the node is guarded. */
+    /** Returns a copy with another guard status. */
     public AgentReport with(Guarding other) {
         return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, view);
     }
 
     /**
-     * Whether it says of a node that is up what an earlier report has said, but for how much the node has written: that changes with every
-     * moment, and no decision hangs on a single one.
+     * Returns whether the node is up and unchanged since the earlier report, apart from its write progress. The
+     * progress changes constantly, and no decision depends on a single value of it.
      */
     public boolean repeats(AgentReport earlier) {
         return process == ProcessState.UP
@@ -69,7 +73,7 @@ public record AgentReport(
     /**
      * Decodes a report.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no report of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid report in this format
      */
     public static AgentReport decode(byte[] bytes) {
         return WireFormat.decode(bytes, FORMAT, "agent report", AgentReport.class);

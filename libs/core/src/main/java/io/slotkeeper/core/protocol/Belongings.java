@@ -6,15 +6,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node has for itself, and could have alike with all others. Immutable.
+ * The ACL users and settings that one node has locally, and that Slotkeeper could manage on all nodes. Immutable.
  *
- * @param values by names as in {@link Declared}; settings only where they differ from what Redis starts with
+ * @param values the values by name, as in {@link Declared}. Settings are included only if they differ from the Redis
+ *     default
  */
 public record Belongings(SortedMap<String, String> values) {
     /**
-     * Settings that people change in operation, with what every supported server starts with. Left out is what servers set by the machine they
-     * are on, what has another default from one version to the next, and whether data are saved: who switches that on in redis.conf must not
-     * find it off.
+     * Settings that operators commonly change at runtime, with the default that all supported servers share. Three
+     * kinds are excluded: settings that depend on the machine, settings whose default differs between versions, and
+     * settings that enable persistence. An operator who enables persistence in redis.conf must never find it disabled.
      */
     public static final Map<String, String> USUAL_SETTINGS = Map.ofEntries(
             Map.entry("active-expire-effort", "1"),
@@ -38,7 +39,10 @@ public record Belongings(SortedMap<String, String> values) {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
-    /** A line for each: the name, a blank, and the value. What has several lines itself is left out. */
+    /**
+     * Returns one line for each entry: the name, a space, and the value. Values with line breaks or other control
+     * characters are omitted.
+     */
     public String toText() {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> {
@@ -49,7 +53,7 @@ public record Belongings(SortedMap<String, String> values) {
         return text.toString();
     }
 
-    /** Reads {@link #toText()}; passes over lines that it does not understand. */
+    /** Parses the output of {@link #toText()}, and skips malformed lines. */
     public static Belongings ofText(String text) {
         SortedMap<String, String> values = new TreeMap<>();
         text.lines().forEach(line -> {
@@ -61,7 +65,7 @@ public record Belongings(SortedMap<String, String> values) {
         return new Belongings(values);
     }
 
-    /** Without values: passwords are among them, if only their hashes. */
+    /** Omits the values, which include password hashes. */
     @Override
     public String toString() {
         return "Belongings[names=" + values.keySet() + "]";

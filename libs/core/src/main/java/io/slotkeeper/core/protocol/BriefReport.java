@@ -5,14 +5,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An {@link AgentReport} that says "as before": it holds only what changes from one heartbeat to the next. The values are no differences, so one that
- * is lost spoils no later one.
+ * A compact {@link AgentReport} that means "otherwise unchanged". It contains only the fields that change with every
+ * heartbeat. The values are absolute, so a lost report does not affect later ones.
  */
 public record BriefReport(long sequence, long sentNanos, long silentMicros, long offset, long keys) {
-    /** Whole reports, which come at the same address, count their formats from 1. */
+    /** Distinct from the formats of full reports, which arrive at the same address and are numbered from 1. */
     static final int FORMAT = 128;
 
-    /** Empty unless the report can be made again from it and the one before, to the last bit. */
+    /**
+     * Returns the brief form of a report, or empty if the report cannot be rebuilt exactly from that form and the
+     * previous report.
+     */
     public static Optional<BriefReport> of(AgentReport report, AgentReport before) {
         boolean alike = report.process() == before.process()
                 && report.downMicros() == before.downMicros()
@@ -26,7 +29,10 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
                         report.sequence(), report.sentNanos(), report.silentMicros(), view.offset(), view.keys()));
     }
 
-    /** The report that it stands for. That shares all else with the one before, so the two are quickly compared. */
+    /**
+     * Rebuilds the full report. The result shares its other fields with the previous report, so comparing the two is
+     * fast.
+     */
     AgentReport after(AgentReport before) {
         return new AgentReport(
                 before.identity(),
@@ -52,9 +58,9 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
     }
 
     /**
-     * Decodes one.
+     * Decodes a brief report.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are none
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid brief report
      */
     public static BriefReport decode(byte[] bytes) {
         return WireFormat.open(bytes, FORMAT, "brief report")

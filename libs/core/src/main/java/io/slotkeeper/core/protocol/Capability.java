@@ -2,7 +2,9 @@ package io.slotkeeper.core.protocol;
 
 import java.util.function.Predicate;
 
-/** How servers differ, with the releases that behave so. The names are part of the agent protocol. */
+/**
+ * The behaviors in which servers differ, each with the releases that have it. The names are part of the agent protocol.
+ */
 public enum Capability {
     /** Scripts obey {@code min-replicas-to-write}, so the server can be fenced. Other servers are not supported. */
     FENCES_SCRIPTS(release -> release.valkey() || release.isAtLeast(6, 2, 7)),

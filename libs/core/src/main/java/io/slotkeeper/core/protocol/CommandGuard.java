@@ -8,11 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Refuses what a deposed leader, or a leader that has changed its mind, still sends. Terms never go back, epochs of a shard
- * never go back, and nothing starts after its deadline. A repair has the epoch of the promotion that comes next: an order to
- * give up slots that arrives after that promotion was sent before it. The numbers seen live as long as the agent process.
+ * Rejects stale commands: those from a deposed leader, and those that a later decision has superseded.
  *
- * <p>Belongs to one agent; not thread-safe.
+ * <ul>
+ *   <li>The term never decreases.
+ *   <li>The epoch of a shard never decreases.
+ *   <li>No command starts after its deadline.
+ *   <li>A command to give up slots is rejected if the node was promoted in the same epoch. A repair carries the epoch
+ *       of the next promotion, so that command was sent before the promotion.
+ * </ul>
+ *
+ * <p>The terms and epochs are kept only for the lifetime of the agent process. Each agent has its own instance. Not
+ * thread-safe.
  */
 public final class CommandGuard {
     private static final int REMEMBERED = 1000;
@@ -23,13 +30,13 @@ public final class CommandGuard {
     private final Map<String, Long> promotions = new HashMap<>();
     private long term;
 
-    /** Why a command is not carried out. */
+    /** The reason why a command is rejected. */
     public record Refusal(Result result, String text) {}
 
     /**
-     * Whether a command of a leader has come for the first time; it is remembered. What the network brings once more must not be
-     * carried out: a newer order may have been since. Any coordinator may ask for a report or dismiss the agent, and
-     * as often as it likes.
+     * Remembers the id of a command, and returns false if the command is a duplicate. A command that the network
+     * delivers twice must not run again, because a newer command may have run in between. Requests for a report and
+     * dismissals never count as duplicates: any coordinator may send them any number of times.
      */
     public boolean isNew(GuardedOrder command) {
         if (command.order() instanceof Order.Report || command.order() instanceof Order.Dismiss) {
@@ -46,26 +53,25 @@ public final class CommandGuard {
     }
 
     /**
-     * Judges a command and remembers its numbers. May be asked again for the same command before a later step.
+     * Checks a command, and remembers its term and epoch. The same command may be checked again before each of its
+     * steps.
      *
      * @param now the agent's monotonic clock, in nanoseconds
      */
     public Optional<Refusal> check(GuardedOrder command, long now) {
         Guard guard = command.guard();
         if (command.order() instanceof Order.Survey) {
-            // Whoever wants to take the nodes over may ask, and does not lead yet.
+            // A coordinator group that plans to take over the nodes sends this command before it controls them.
             return late(guard, now);
         }
         if (guard.term() < term) {
-            return stale("the command is of term " + Rank.text(guard.term()) + ", but term " + Rank.text(term)
-                    + " was seen; only the newest leader's commands are obeyed");
+            return stale("the command has term " + Rank.text(guard.term()) + ", but the agent has seen term " + Rank.text(term) + "; it accepts commands only from the newest leader");
         }
         term = guard.term();
         if (!guard.shard().isEmpty()) {
             long epoch = epochs.getOrDefault(guard.shard(), 0L);
             if (guard.epoch() < epoch) {
-                return stale("the command is of epoch " + Rank.text(guard.epoch()) + " of shard " + guard.shard()
-                        + ", but epoch " + Rank.text(epoch) + " was seen; read the shard's state and decide again");
+                return stale("the command has epoch " + Rank.text(guard.epoch()) + " for shard " + guard.shard() + ", but the agent has seen epoch " + Rank.text(epoch) + "; read the shard's state and decide again");
             }
             epochs.put(guard.shard(), guard.epoch());
         }
@@ -73,7 +79,7 @@ public final class CommandGuard {
         return late.isPresent() ? late : overtaken(command);
     }
 
-    /** The highest rank of a term that was seen. */
+    /** Returns the highest term seen so far, as a fencing token. */
     public long obeyed() {
         return term;
     }

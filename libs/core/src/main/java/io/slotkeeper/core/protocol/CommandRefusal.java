@@ -8,7 +8,7 @@ public final class CommandRefusal {
 
     private CommandRefusal() {}
 
-    /** Whether the text is such an error, or quotes one. */
+    /** Returns whether the text is such an error, or quotes such an error. */
     public static boolean isIn(String text) {
         return REFUSAL.matcher(text).find();
     }

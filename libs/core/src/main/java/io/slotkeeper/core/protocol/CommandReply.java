@@ -6,15 +6,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * An agent's answer to a command.
+ * An agent's reply to a command.
  *
- * @param commandId which command
- * @param result what became of it
- * @param text when done, what the order asks for, mostly nothing; else what went wrong
- * @param offset replication offset where the order asks for one, else -1
- * @param tookMicros how long the agent worked on it
- * @param figures what else the order asks for, by name; see {@link MoveFigures}
- * @param report the agent's report after the command
+ * @param commandId the id of the command
+ * @param result the outcome
+ * @param text on success, the text that the command requests, which is usually empty; otherwise the error
+ * @param offset the replication offset if the command requests one; otherwise -1
+ * @param tookMicros the time that the agent spent on the command
+ * @param figures other values that the command requests, by name; see {@link MoveFigures} for an example
+ * @param report the node report after the command
  */
 public record CommandReply(
         long commandId,
@@ -26,23 +26,29 @@ public record CommandReply(
         AgentReport report) {
     private static final int FORMAT = 1;
 
-    /** What became of a command. The names are part of the agent protocol. */
+    /** The outcome of a command. The names are part of the agent protocol. */
     public enum Result {
-        /** The end that the order asks for is reached and verified. */
+        /** The requested state was reached and verified. */
         DONE,
-        /** Not begun: the guard forbids it. */
+        /** Not started: the command is stale by its term or epoch. */
         REFUSED_STALE,
-        /** Not begun: the deadline has passed. */
+        /** Not started: the deadline has passed. */
         REFUSED_LATE,
-        /** Not begun: the agent has promised to refuse it for a while. Repeat it. */
+        /**
+         * Not started: the agent has granted a peer lease, which forbids the command until it expires. Retry the
+         * command.
+         */
         REFUSED_PROMISED,
-        /** Begun or not, the end is not reached, and this attempt will not reach it later either. */
+        /** The requested state was not reached, and this attempt will not reach it later. Some steps may have run. */
         FAILED,
-        /** The node stopped answering in the middle: the end may be reached or not. Read before repeating. */
+        /**
+         * The node stopped responding during the command, so the outcome is unknown. Read the node's state before
+         * retrying.
+         */
         UNKNOWN
     }
 
-    /** With no figures. */
+    /** Creates a reply without stats. */
     public CommandReply(long commandId, Result result, String text, long offset, long tookMicros, AgentReport report) {
         this(commandId, result, text, offset, tookMicros, Map.of(), report);
     }
@@ -61,7 +67,7 @@ public record CommandReply(
     /**
      * Decodes a reply.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no reply of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid reply in this format
      */
     public static CommandReply decode(byte[] bytes) {
         return WireFormat.decode(bytes, FORMAT, "command reply", CommandReply.class);

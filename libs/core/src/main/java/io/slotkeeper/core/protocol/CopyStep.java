@@ -1,13 +1,16 @@
 package io.slotkeeper.core.protocol;
 
-/** What an order to copy slots asks for. The names are part of the agent protocol. */
+/** The step that a command to copy slots requests. The names are part of the agent protocol. */
 public enum CopyStep {
-    /** Begin from nothing, whatever was copied before. */
+    /** Starts the copy from scratch, regardless of earlier progress. */
     BEGIN,
-    /** Go on with the copy that was begun. Refused when the agent knows of none: it may have been started anew. */
+    /** Continues the current copy. Refused if the agent has no such copy, for example after it has restarted. */
     GO_ON,
-    /** Have clients' writes wait and copy the rest. When that fails, or takes too long, writes go on. */
+    /** Pauses client writes and copies the remaining keys. Writes resume if this step fails or takes too long. */
     FINISH,
-    /** Give the copy up, let writes go on if they wait for it, and close the slots if they are open. Done when there is none. */
+    /**
+     * Cancels the copy, resumes writes that were paused for it, and closes the slots if they are open. Succeeds if
+     * there is no copy.
+     */
     STOP
 }

@@ -8,18 +8,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The {@link Heartbeat} section on the node's replication history. The agent reads it once a second and when it changes.
+ * The {@link Heartbeat} section about the node's replication history. The agent reads these values once a second, and
+ * whenever they change.
  *
- * @param agent the agent's name
- * @param runId the node's process
- * @param replicationId the history that the data was of when this was read ({@code master_replid})
- * @param lineage where the data comes from; absent when the server cannot keep it: Redis before 7, or an agent without the right to it
- * @param uptimeSeconds how long the process runs
- * @param linkDownSeconds replica: for how long the link to its primary is down, 0 if it was never up; -1 while it is up
- * @param startOffset replication offset with which the process began or took over, as far as it says so
- * @param linkTrouble replica: why its link to the primary is down, in a few words; empty when it is up or nobody knows
- * @param beyondNote replica: it may have received writes after the one that noted its lineage
- * @param untouched primary: it has refused all writes since it started
+ * @param agent the name of the agent
+ * @param runId the run ID of the server process
+ * @param replicationId the {@code master_replid} at the time of reading
+ * @param lineage the replication history stored in the data; absent if it cannot be stored, because the server is older
+ *     than Redis 7 or the agent lacks the permission
+ * @param uptimeSeconds the uptime of the server process
+ * @param linkDownSeconds for a replica: how long its replication link has been down; 0 if the link was never up, and -1
+ *     while it is up
+ * @param startOffset the replication offset at which the process started or was promoted, as far as the server reports
+ *     it
+ * @param linkTrouble for a replica: a short reason why its replication link is down; empty if the link is up or the
+ *     reason is unknown
+ * @param beyondNote for a replica: it may have received writes after the last checkpoint of its replication history
+ * @param untouched for a primary: it has rejected all writes since it started
  */
 public record DataReport(
         String agent,
@@ -42,7 +47,7 @@ public record DataReport(
         Objects.requireNonNull(linkTrouble);
     }
 
-    /** What the node says by itself. */
+    /** Creates a report that contains only the values read from the node. */
     public DataReport(
             String agent,
             String runId,
@@ -65,7 +70,7 @@ public record DataReport(
                 false);
     }
 
-    /** The same, with what its agent has seen. */
+    /** Returns a copy that includes the agent's own observations. */
     public DataReport with(boolean isBeyondNote, boolean isUntouched) {
         return new DataReport(
                 agent,
@@ -80,7 +85,7 @@ public record DataReport(
                 isUntouched);
     }
 
-    /** The same of data that has outlived an election, see {@link Lineage#outlived}. */
+    /** Returns a copy whose data has survived that election; see {@link Lineage#outlived}. */
     public DataReport outliving(long election) {
         return new DataReport(
                 agent,
@@ -95,17 +100,23 @@ public record DataReport(
                 untouched);
     }
 
-    /** Whether it is about the data that a node has just reported on. */
+    /** Returns whether this report describes the same process and replication id as the given node state. */
     public boolean isAbout(NodeView view) {
         return runId.equals(view.runId()) && replicationId.equals(view.replicationId());
     }
 
-    /** Whether it was told while the replica still received its primary's writes, which it does no more: they may have come since. */
+    /**
+     * Returns whether this report was taken while the replication link was up, although the link is now down. The
+     * replica may have received more writes in between.
+     */
     public boolean isOutdated(NodeView view) {
         return view.role() == NodeRole.REPLICA && view.synced() && !view.linkUp() && linkDownSeconds < 0;
     }
 
-    /** Whether only time and writes have passed since the earlier report, so that this one can wait for the next periodic heartbeat. */
+    /**
+     * Returns whether only time and write progress have changed since the earlier report, so that this report can wait
+     * for the next periodic heartbeat.
+     */
     public boolean repeats(DataReport earlier) {
         return runId.equals(earlier.runId)
                 && replicationId.equals(earlier.replicationId)
@@ -115,7 +126,7 @@ public record DataReport(
                 && lineage.map(Lineage::newestElection).equals(earlier.lineage.map(Lineage::newestElection));
     }
 
-    /** Names and values, so that later releases may add some. */
+    /** Encodes the report as names and values, so that later releases can add fields. */
     public byte[] encode() {
         Map<String, String> fields = new TreeMap<>();
         fields.put("agent", agent);
@@ -140,7 +151,7 @@ public record DataReport(
     /**
      * Decodes a report.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no report of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid report in this format
      */
     public static DataReport decode(byte[] bytes) {
         return WireFormat.open(bytes, FORMAT, "data report").getWhole(DataReport::readFrom);

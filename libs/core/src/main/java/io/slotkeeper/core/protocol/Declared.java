@@ -6,26 +6,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What people have declared for all nodes alike, since no replication brings it along: ACL users, settings, and libraries of functions. Immutable.
+ * The ACL users, settings and function libraries that Slotkeeper keeps identical on all nodes, because replication does
+ * not distribute them across the cluster. Immutable.
  *
- * @param revision grows by one with every change
- * @param values by name with its kind: {@code user:app} to the words of {@code ACL SETUSER}, {@code setting:maxclients} to its value,
- *     {@code function:mylib} to its code. A user without words, and a library without code, is removed wherever it is; a setting that is
- *     declared no more is not named any more
+ * @param revision increases by one with every change
+ * @param values the values by name with a kind prefix. {@code user:app} maps to the rules for {@code ACL SETUSER},
+ *     {@code setting:maxclients} to the value, and {@code function:mylib} to the code. An empty value for a user or a
+ *     library means that it is deleted from all nodes. A setting that is no longer managed has no entry
  */
 public record Declared(long revision, SortedMap<String, String> values) {
     public static final String USER = "user:";
     public static final String SETTING = "setting:";
     public static final String FUNCTION = "function:";
     public static final String APPEND_ONLY = SETTING + "appendonly";
-    /** Nothing is declared, and nothing ever was. */
+    /** The initial state, in which nothing has ever been managed. */
     public static final Declared NONE = new Declared(0, new TreeMap<>());
 
     public Declared {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
-    /** With another value, or without one. */
+    /** Returns the next revision, in which the name has the given value, or no entry if the value is empty. */
     public Declared with(String name, Optional<String> value) {
         SortedMap<String, String> next = new TreeMap<>(values);
         next.remove(name);
@@ -33,22 +34,22 @@ public record Declared(long revision, SortedMap<String, String> values) {
         return new Declared(revision + 1, next);
     }
 
-    /** The value of a name; absent when nothing is declared for it. */
+    /** Returns the value for a name, or empty if the name is not managed. */
     public Optional<String> value(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** Whether all nodes are to keep an append-only file. */
+    /** Returns whether the managed settings enable the AOF on all nodes. */
     public boolean appends() {
         return value(APPEND_ONLY).filter("yes"::equalsIgnoreCase).isPresent();
     }
 
-    /** Whether a name with this value is removed from all nodes. */
+    /** Returns whether this entry means that the user or library is deleted from all nodes. */
     public static boolean isRemoved(String name, String value) {
         return value.isEmpty() && !name.startsWith(SETTING);
     }
 
-    /** Those of one kind, by name without the kind, and without what is to be removed. */
+    /** Returns the entries of one kind, by name without the prefix. Deleted users and libraries are omitted. */
     public SortedMap<String, String> of(String kind) {
         SortedMap<String, String> some = new TreeMap<>();
         values.forEach((name, value) -> {
@@ -59,17 +60,17 @@ public record Declared(long revision, SortedMap<String, String> values) {
         return some;
     }
 
-    /** A name with its kind, for people. */
+    /** Returns the description of a prefixed name for messages, such as {@code ACL user 'app'}. */
     public static String label(String name) {
         if (name.startsWith(USER)) {
             return "ACL user '" + name.substring(USER.length()) + "'";
         }
         return name.startsWith(FUNCTION)
-                ? "library of functions '" + name.substring(FUNCTION.length()) + "'"
+                ? "function library '" + name.substring(FUNCTION.length()) + "'"
                 : "setting " + name.substring(SETTING.length());
     }
 
-    /** Without values: passwords are among them, if only their hashes. */
+    /** Omits the values, which include password hashes. */
     @Override
     public String toString() {
         return "Declared[revision=" + revision + ", names=" + values.keySet() + "]";

@@ -1,21 +1,23 @@
 package io.slotkeeper.core.protocol;
 
-/** A fault that a drill makes on purpose. The names are part of the agent protocol and, in lower case, of REST. */
+/** A fault that a drill injects. The names are part of the agent protocol and, in lower case, of the REST API. */
 public enum DrillFault {
-    /** SIGKILL to the process of a node. */
+    /** Sends SIGKILL to the server process. */
     CRASH(Target.NODE),
-    /** SIGSTOP to the process of a node, and SIGCONT after a time, whoever dies meanwhile. */
+    /**
+     * Sends SIGSTOP to the server process, and SIGCONT after a delay, even if the agent or the leader dies in between.
+     */
     HANG(Target.NODE),
-    /** The agent beside a node ends itself without a word; the node goes on. */
+    /** Makes the node's agent exit abruptly. The node keeps running. */
     KILL_AGENT(Target.NODE),
-    /** A planned promotion. */
+    /** Performs a planned promotion. */
     SWITCHOVER(Target.SHARD),
-    /** The leading coordinator hands the leadership over. */
+    /** Makes the leader transfer its leadership to another coordinator. */
     HAND_OVER(Target.LEADER),
-    /** The leading coordinator ends itself without a word. */
+    /** Makes the leader exit abruptly. */
     KILL_LEADER(Target.LEADER);
 
-    /** What a fault is about. */
+    /** The kind of component that a fault affects. */
     public enum Target {
         NODE,
         SHARD,
@@ -28,7 +30,6 @@ public enum DrillFault {
         this.target = target;
     }
 
-    /** What it is about. */
     public Target target() {
         return target;
     }

@@ -2,29 +2,28 @@ package io.slotkeeper.core.protocol;
 
 import java.util.Optional;
 
-/** Which drills a process takes part in. */
+/** The drills that an agent or a coordinator allows. */
 public enum DrillPermission {
-    /** The default. */
+    /** No drills. This is the default. */
     NONE,
-    /** All but those that would end the process, because other parts live in it too. */
+    /** All drills except those that would terminate the process, which other components share. */
     SHARED_PROCESS,
-    /** All. */
+    /** All drills. */
     ALL;
 
     /**
-     * Why a fault is refused, if so.
+     * Returns the reason why the fault is refused, or empty if it is allowed.
      *
-     * @param who for the sentence, for example {@code agent a1}
+     * @param who the subject of the message, such as {@code agent a1}
      */
     public Optional<String> refusal(DrillFault fault, String who) {
         if (this == NONE) {
-            return Optional.of(who + " takes part in no drills; start it with --allow-drills");
+            return Optional.of(who + " does not allow drills; start it with --allow-drills");
         }
         boolean endsProcess = fault == DrillFault.KILL_AGENT || fault == DrillFault.KILL_LEADER;
         return this == SHARED_PROCESS && endsProcess
                 ? Optional.of(
-                        who + " shares its process with other parts of the cluster, as in a quickstart, and will not"
-                                + " end it; drill this fault where every part has a process of its own")
+                        who + " shares its process with other components, as in a quickstart, and will not" + " terminate it; run this drill where each component has its own process")
                 : Optional.empty();
     }
 }

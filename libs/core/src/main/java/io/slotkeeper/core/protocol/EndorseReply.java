@@ -4,12 +4,12 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Objects;
 
 /**
- * A replica agent's answer to an {@link EndorseRequest}.
+ * The reply of a replica's agent to an {@link EndorseRequest}.
  *
- * @param round of the request
- * @param node the replica that was asked about
- * @param promised it refuses promotions from now on, for as long as it was asked to
- * @param text why not; empty when promised
+ * @param round the round of the request
+ * @param node the replica that the request was for
+ * @param promised true if the peer lease is granted: the agent refuses promotions for the requested duration
+ * @param text the reason for a refusal; empty if the peer lease is granted
  */
 public record EndorseReply(long round, NodeId node, boolean promised, String text) {
     private static final int FORMAT = 1;
@@ -26,9 +26,9 @@ public record EndorseReply(long round, NodeId node, boolean promised, String tex
     /**
      * Decodes a reply.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no reply of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid reply in this format
      */
     public static EndorseReply decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "endorsement reply", EndorseReply.class);
+        return WireFormat.decode(bytes, FORMAT, "peer lease reply", EndorseReply.class);
     }
 }

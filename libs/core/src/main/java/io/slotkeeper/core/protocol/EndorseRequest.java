@@ -6,16 +6,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * "Promise to refuse any promotion for a while": from a primary's agent to a replica's.
+ * A request for a peer lease. The agent of a primary asks the agent of a replica to refuse all promotions for a limited
+ * time.
  *
- * @param round names the question; the answer repeats it
- * @param node the replica that is asked about
- * @param primary the node that wants to go on
- * @param runId its process
- * @param timing how long the promise is to last: {@link LeaseTiming#elsewhereNanos()} after the request was read
- * @param election {@link Rank} of the newest election after which its data counted. Only one that is fenced says it: no other can have been
- *     replaced, and the agents of earlier releases cannot read it
- * @param restart said besides by one that has started from a file which does not tell where it ends
+ * @param round identifies the request; the reply repeats it
+ * @param node the replica whose agent is asked
+ * @param primary the primary that needs the lease to keep accepting writes
+ * @param runId the run ID of the primary
+ * @param timing determines the duration: the peer lease lasts for {@link LeaseTiming#elsewhereNanos()} after the
+ *     request is read
+ * @param election the {@link Rank} of the newest election for which the primary's data is authoritative. Only a fenced
+ *     primary sends it, because no other primary can have been replaced, and agents of earlier releases cannot read the
+ *     field
+ * @param restart also sent by a fenced primary that started from a file which does not record its last offset
  */
 public record EndorseRequest(
         long round,
@@ -28,10 +31,10 @@ public record EndorseRequest(
     private static final int FORMAT = 1;
 
     /**
-     * What a primary has started with.
+     * The data with which a primary restarted.
      *
-     * @param history the one that its process has begun
-     * @param lineage {@link Lineage#text} of its file
+     * @param history the replication id that the new process has started
+     * @param lineage the {@link Lineage#text} stored in the file that the process loaded
      */
     public record Restart(String history, String lineage) {}
 
@@ -41,11 +44,11 @@ public record EndorseRequest(
         Objects.requireNonNull(runId);
         Objects.requireNonNull(timing);
         if (election.isEmpty() && restart.isPresent()) {
-            throw new IllegalArgumentException("only a fenced primary tells of its restart");
+            throw new IllegalArgumentException("only a fenced primary reports its restart");
         }
     }
 
-    /** Of a primary that serves. */
+    /** Creates the request of a primary that is serving. */
     public EndorseRequest(long round, NodeId node, NodeId primary, String runId, LeaseTiming timing) {
         this(round, node, primary, runId, timing, Optional.empty(), Optional.empty());
     }
@@ -57,9 +60,9 @@ public record EndorseRequest(
     /**
      * Decodes a request.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no request of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid request in this format
      */
     public static EndorseRequest decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "endorsement request", EndorseRequest.class);
+        return WireFormat.decode(bytes, FORMAT, "peer lease request", EndorseRequest.class);
     }
 }

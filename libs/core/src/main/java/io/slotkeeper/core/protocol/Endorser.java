@@ -4,11 +4,11 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Objects;
 
 /**
- * The agent of a replica, whom the primary's agent asks for an endorsement.
+ * The agent of a replica, from which the primary's agent can request a peer lease.
  *
- * @param node its node
- * @param host where it takes such questions; empty when it takes none
- * @param port where it takes such questions; 0 when it takes none
+ * @param node the replica
+ * @param host the host at which the agent accepts peer lease requests; empty if it accepts none
+ * @param port the port at which the agent accepts peer lease requests; 0 if it accepts none
  */
 public record Endorser(NodeId node, String host, int port) {
     public Endorser {

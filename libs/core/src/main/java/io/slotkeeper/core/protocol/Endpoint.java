@@ -5,12 +5,12 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Objects;
 
 /**
- * Which node is meant, and where it is reached.
+ * The id and the address of a node, as commands refer to it.
  *
- * @param id its node id, to tell whether it is known already
- * @param host its address
- * @param port client port
- * @param busPort cluster bus port
+ * @param id the node id, by which the receiver checks whether it already knows the node
+ * @param host the address of the node
+ * @param port the client port
+ * @param busPort the cluster bus port
  */
 public record Endpoint(NodeId id, String host, int port, int busPort) {
     public Endpoint {

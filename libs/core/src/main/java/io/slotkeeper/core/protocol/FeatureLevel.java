@@ -9,7 +9,10 @@ public final class FeatureLevel {
     /** Release 0.1.0. Its stored data still opens, but its agents are refused. */
     public static final int V0_1 = 0;
 
-    /** Release 0.2.0: declarations, outside addresses, eras, adaptive leases, and coordinators that are added or moved. */
+    /**
+     * Release 0.2.0: managed users, settings and functions, external addresses, coordinator generations, adaptive
+     * leases, and adding or moving coordinators.
+     */
     public static final int V0_2 = 1;
 
     /** Release 0.3.0: the tagged {@link Heartbeat}. */
@@ -18,7 +21,7 @@ public final class FeatureLevel {
     /** The level of this release. */
     public static final int LATEST = V0_3;
 
-    /** The level that a coordinator announces with {@code --keep-way-back}. */
+    /** The level that a coordinator announces with {@code --allow-rollback}. */
     public static final int ROLLBACK = V0_1;
 
     /** The leader dismisses agents below this level. */

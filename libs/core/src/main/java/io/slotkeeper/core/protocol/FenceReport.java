@@ -3,10 +3,10 @@ package io.slotkeeper.core.protocol;
 import java.util.Arrays;
 
 /**
- * A period in which a primary rejected writes because it was fenced, and after which it went on as the primary.
+ * A period during which a primary was fenced and rejected writes, and after which it remained the primary.
  *
- * @param number counts the reports of one agent process, from 1
- * @param millis how long the fence lasted, as far as that agent process saw it
+ * @param number the sequence number of the report within one agent process, starting at 1
+ * @param millis the duration of the fence, as far as that agent process observed it
  */
 public record FenceReport(long number, Cause cause, long millis) {
     /** Why the primary was fenced. The names are part of the agent protocol. */
@@ -15,7 +15,7 @@ public record FenceReport(long number, Cause cause, long millis) {
         LEASE_EXPIRED,
         OTHER;
 
-        /** A cause that a later release has added counts as {@link #OTHER}. */
+        /** Parses a name. A cause that a later release has added becomes {@link #OTHER}. */
         static Cause of(String name) {
             return Arrays.stream(values())
                     .filter(cause -> cause.name().equals(name))

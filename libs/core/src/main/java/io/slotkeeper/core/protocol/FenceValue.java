@@ -1,16 +1,17 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * The values of {@code min-replicas-to-write} that fence a primary: no shard has that many replicas. A fence is 255 less the value that applies
- * without it, so the node itself tells any later agent what to restore.
+ * The values of {@code min-replicas-to-write} that fence a primary, because no shard has that many replicas. The fence
+ * value is 255 minus the normal value, so any later agent can read from the node which value to restore.
  */
 public final class FenceValue {
     /** The setting that stores the fence. */
     public static final String SETTING = "min-replicas-to-write";
 
     /**
-     * What {@code slotkeeper import} sets at its cut-over on a source that Slotkeeper manages. It is not a fence in the sense of this class, so every
-     * release treats it as the operator's own setting. It is also the highest value that is restored unchanged after a fence.
+     * The value that {@code slotkeeper import} sets at its cutover on a source that Slotkeeper manages. It is not a
+     * fence in the sense of this class, so every release treats it as the operator's own setting. It is also the
+     * highest value that is restored unchanged after a fence.
      */
     public static final int CUT_OVER = 55;
 

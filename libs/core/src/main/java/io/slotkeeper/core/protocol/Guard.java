@@ -3,15 +3,15 @@ package io.slotkeeper.core.protocol;
 import java.util.Objects;
 
 /**
- * What entitles a command to be carried out. An agent refuses a command with an older term than it has seen, or with an
- * older epoch than it has seen for that shard, or after the deadline.
+ * The preconditions of a command. An agent rejects the command if it has seen a newer term, if it has seen a newer
+ * epoch for the shard, or if the deadline has passed.
  *
- * @param term {@link Rank} of the Raft term of the deciding leader
- * @param shard shard the command is about, empty when it is about the node only
- * @param epoch {@link Rank} of the shard epoch that the command belongs to, 0 when {@code shard} is empty
- * @param notAfterNanos last moment, on the agent's own monotonic clock, at which the command may still be started;
- *     {@link Long#MAX_VALUE} when it never gets stale. The leader derives it from the send time of a report of that agent,
- *     so no synchronised clocks are needed
+ * @param term the Raft term of the leader that sends the command, as a {@link Rank}
+ * @param shard the shard that the command is for; empty if the command concerns only the node
+ * @param epoch the shard epoch of the command, as a {@link Rank}; 0 if {@code shard} is empty
+ * @param notAfterNanos the deadline for starting the command, on the agent's monotonic clock; {@link Long#MAX_VALUE}
+ *     for no deadline. The leader derives it from the send time of one of the agent's reports, so the clocks need not
+ *     be synchronized
  */
 public record Guard(long term, String shard, long epoch, long notAfterNanos) {
     public Guard {

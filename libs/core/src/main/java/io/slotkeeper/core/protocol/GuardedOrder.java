@@ -5,11 +5,12 @@ import io.slotkeeper.core.codec.FieldCodec;
 import java.util.Objects;
 
 /**
- * An order of the leader to one agent. Every order can be repeated without harm.
+ * A command from the leader to one agent, with its preconditions. Every command is idempotent.
  *
- * @param id names the command in replies and logs; no other order of the same leader has it, dismissals excepted
- * @param guard what entitles it to be carried out
- * @param order what to do
+ * @param id identifies the command in replies and logs. It is unique among the commands of one leader, except for
+ *     dismissals
+ * @param guard the term, epoch and deadline that the agent checks first
+ * @param order the action to perform
  */
 public record GuardedOrder(long id, Guard guard, Order order) {
     private static final int FORMAT = 1;
@@ -31,7 +32,7 @@ public record GuardedOrder(long id, Guard guard, Order order) {
     /**
      * Decodes a command.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no command of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid command in this format
      */
     public static GuardedOrder decode(byte[] bytes) {
         return WireFormat.open(bytes, FORMAT, "agent command")

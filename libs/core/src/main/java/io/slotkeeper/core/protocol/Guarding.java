@@ -3,18 +3,20 @@ package io.slotkeeper.core.protocol;
 import java.util.Objects;
 
 /**
- * What an agent can do to guard its node, apart from asking the node itself.
+ * An agent's ability to fence or kill its node, and the ports at which the agent listens.
  *
- * @param canKill it sees the node's process and may kill it
- * @param guards it has had a lease for its node, or an order that is as good, and fences the node when that is over. An agent that has
- *     just started does not, and a node that is then cut off goes on accepting writes
- * @param host where it takes questions for endorsements; empty when it takes none
- * @param port where it takes questions for endorsements; 0 when it takes none
- * @param importPort where it takes keys in for its node, at the same host; 0 when sources talk to the node itself
- * @param askedReplicas {@link ViewDigest#ofNodes} of the replicas that its lease counts with; 0 without any
+ * @param canKill the agent can see the server process and has permission to kill it
+ * @param guards the agent has received a lease, or an equivalent command, and fences the node when that lease expires.
+ *     This is false for an agent that has just started, so its node keeps accepting writes if it is cut off
+ * @param host the host at which the agent accepts peer lease requests; empty if it accepts none
+ * @param port the port at which the agent accepts peer lease requests; 0 if it accepts none
+ * @param importPort the port on the same host at which the agent receives migrating keys for its node; 0 if sources
+ *     connect to the node directly
+ * @param askedReplicas the {@link ViewDigest#ofNodes} of the replicas that the agent's lease lists as peers; 0 if there
+ *     are none
  */
 public record Guarding(boolean canKill, boolean guards, String host, int port, int importPort, long askedReplicas) {
-    /** It can do nothing. */
+    /** The status of an agent that can neither fence nor kill its node. */
     public static final Guarding NONE = new Guarding(false, false, "", 0, 0, 0);
 
     public Guarding {
@@ -25,7 +27,7 @@ public record Guarding(boolean canKill, boolean guards, String host, int port, i
         return new Guarding(canKill, guards, host, port, other, askedReplicas);
     }
 
-    /** The same, of an agent that may have been followed by another one. */
+    /** Returns a copy that does not enforce a lease, for an agent that a new process may have replaced. */
     public Guarding doubted() {
         return new Guarding(canKill, false, host, port, importPort, askedReplicas);
     }

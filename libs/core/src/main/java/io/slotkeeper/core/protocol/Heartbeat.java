@@ -5,20 +5,22 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The one message that an agent sends to the coordinators: a snapshot of all it knows. A section is empty until the agent has read it.
+ * The only message that an agent sends to the coordinators: a snapshot of the agent's whole state. A section is empty
+ * until the agent has read its values.
  *
- * <p>The encoding is a format byte, then a tag, a length and a body for each section that differs from the previous heartbeat on the
- * connection. An empty body clears a section. Readers skip unknown tags, so a release adds a section by taking the next tag. Tags are
- * never reused.
+ * <p>The encoding is a format byte, followed by a tag, a length and a body for each section that differs from the
+ * previous heartbeat on the connection. An empty body clears a section. Readers skip unknown tags, so a release adds a
+ * section by taking the next tag. Tags are never reused.
  *
  * @param level the agent's {@link FeatureLevel}
- * @param report identity, process state and the node's view of the cluster
+ * @param report the agent's identity, the process state and the node's view of the cluster
  * @param note the state of the agent's lease and fence
- * @param data the replication history; it may still describe the node's previous process, see {@link DataReport#isAbout}
- * @param condition write obstacles, users, functions and declarations
- * @param outside the node's address for clients outside
- * @param load only in the heartbeat that follows a measurement
- * @param capabilities of the process that the report describes
+ * @param data the replication history; it may still describe the node's previous process, see
+ *     {@link DataReport#isAbout}
+ * @param condition write obstacles, ACL users, functions and the state of the managed configuration
+ * @param outside the node's external address
+ * @param load present only in the heartbeat that follows a measurement
+ * @param capabilities the capabilities of the server process that the report describes
  */
 public record Heartbeat(
         int level,

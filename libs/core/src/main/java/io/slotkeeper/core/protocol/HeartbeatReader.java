@@ -5,7 +5,7 @@ import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Rebuilds the {@link Heartbeat}s that one agent sends over one connection. For one thread. */
+/** Rebuilds the {@link Heartbeat}s that one agent sends over one connection. Not thread-safe. */
 public final class HeartbeatReader {
     private final ReportReader reports = new ReportReader();
     private int level = FeatureLevel.V0_3;
@@ -20,8 +20,8 @@ public final class HeartbeatReader {
     /**
      * Reads the next heartbeat.
      *
-     * @throws MalformedEncodingException if a section is malformed. That section is empty from then on. The others are kept, because
-     *     the agent does not send them again
+     * @throws MalformedEncodingException if a section is malformed. That section is empty from then on. The other
+     *     sections are kept, because the agent does not send them again
      */
     public Heartbeat read(byte[] message) {
         BinaryInput in = WireFormat.open(message, Heartbeat.FORMAT, "heartbeat");
@@ -42,7 +42,7 @@ public final class HeartbeatReader {
                 case Heartbeat.LOAD -> load = decode(body, NodeLoad::decode);
                 case Heartbeat.CAPABILITIES -> capabilities = decode(body, ServerCapabilities::decode);
                 default -> {
-                    // A section of a later release.
+                    // Skip a section that a later release has added.
                 }
             }
         }

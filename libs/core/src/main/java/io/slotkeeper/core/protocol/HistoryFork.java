@@ -4,17 +4,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a node's replication history went on from the one before. A server remembers only its last fork.
+ * The point at which a node switched to a new replication id. A server remembers only its latest switch.
  *
- * @param former the last place of the former history that the data holds
- * @param next the present history, as a {@link HistoryPoint} names it
+ * @param former the last position under the previous replication id that the data contains
+ * @param next the current replication id, in the form that {@link HistoryPoint} uses
  */
 public record HistoryFork(HistoryPoint former, long next) {
     private static final String FORMER = "forkedFrom";
     private static final String OFFSET = "forkedAt";
     private static final String NEXT = "forkedTo";
 
-    /** By what a server says of its replication; empty when it knows no former history. */
+    /**
+     * Creates the fork from the values in {@code INFO replication}; empty if the server has no previous replication id.
+     */
     public static Optional<HistoryFork> of(String replicationId, Resumed before) {
         return before.replicationId().isEmpty()
                 ? Optional.empty()
@@ -23,7 +25,7 @@ public record HistoryFork(HistoryPoint former, long next) {
                         HistoryPoint.of(replicationId, 0).history()));
     }
 
-    /** Reads what {@link #toMap} wrote; agents of earlier releases say nothing. */
+    /** Reads the output of {@link #toMap}; empty for agents of earlier releases, which do not send it. */
     public static Optional<HistoryFork> of(Map<String, Long> figures) {
         return figures.containsKey(FORMER) && figures.containsKey(OFFSET) && figures.containsKey(NEXT)
                 ? Optional.of(
@@ -31,12 +33,12 @@ public record HistoryFork(HistoryPoint former, long next) {
                 : Optional.empty();
     }
 
-    /** As it stands in a {@link CommandReply}. */
+    /** Returns the fork as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
         return Map.of(FORMER, former.history(), OFFSET, former.offset(), NEXT, next);
     }
 
-    /** The same place in the present history; empty unless it lies before the fork. */
+    /** Translates a position to the current replication id; empty unless the position precedes the fork. */
     public Optional<HistoryPoint> carry(HistoryPoint point) {
         return point.history() == former.history() && point.offset() <= former.offset()
                 ? Optional.of(new HistoryPoint(next, point.offset()))

@@ -4,13 +4,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A place in a replication history. Data that holds it holds everything that was written before.
+ * A position in a replication stream. Data that contains the position also contains all earlier writes.
  *
  * @param history the first 48 bits of {@code master_replid}
- * @param offset in bytes
+ * @param offset the replication offset, in bytes
  */
 public record HistoryPoint(long history, long offset) {
-    /** A place that no data holds. */
+    /** A position that no data contains. */
     public static final HistoryPoint NOWHERE = new HistoryPoint(0, Long.MAX_VALUE);
 
     private static final int HISTORY_DIGITS = 12;
@@ -18,9 +18,9 @@ public record HistoryPoint(long history, long offset) {
     private static final String OFFSET = "offset";
 
     /**
-     * A place in the history of this id.
+     * Returns the position at an offset of the stream with that replication id.
      *
-     * @param replicationId {@code master_replid}, 40 hex digits
+     * @param replicationId {@code master_replid}, 40 hexadecimal digits
      */
     public static HistoryPoint of(String replicationId, long offset) {
         return new HistoryPoint(number(replicationId), offset);
@@ -30,12 +30,12 @@ public record HistoryPoint(long history, long offset) {
         return Long.parseLong(replicationId.substring(0, HISTORY_DIGITS), 16);
     }
 
-    /** As it stands in a {@link CommandReply}. */
+    /** Returns the position as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
         return Map.of(HISTORY, history, OFFSET, offset);
     }
 
-    /** Reads what {@link #toMap} wrote; agents of earlier releases say nothing. */
+    /** Reads the output of {@link #toMap}; empty for agents of earlier releases, which do not send it. */
     public static Optional<HistoryPoint> of(Map<String, Long> figures) {
         return figures.containsKey(HISTORY) && figures.containsKey(OFFSET)
                 ? Optional.of(new HistoryPoint(figures.get(HISTORY), figures.get(OFFSET)))
@@ -43,11 +43,11 @@ public record HistoryPoint(long history, long offset) {
     }
 
     /**
-     * Whether a primary's data holds it.
+     * Returns whether a primary's data contains this position.
      *
-     * @param replicationId the history that the primary writes
-     * @param reached how far that has come
-     * @param former the one that it went on from, if it knows it
+     * @param replicationId the primary's current replication id
+     * @param reached the primary's current offset
+     * @param former the primary's previous replication id and the offset at which it ended, if known
      */
     public boolean isIn(String replicationId, long reached, Resumed former) {
         return number(replicationId) == history

@@ -1,13 +1,16 @@
 package io.slotkeeper.core.protocol;
 
-/** How an agent says that slots cannot be given up, since the node still holds keys of them. */
+/**
+ * The error with which an agent reports that its node cannot give up a slot, because the node still holds keys of that
+ * slot.
+ */
 public final class KeysLeft {
-    /** What the sentence begins with. */
+    /** The prefix of the error text. */
     public static final String CODE = "KEYS_LEFT";
 
     private KeysLeft() {}
 
-    /** The whole sentence. */
+    /** Returns the full error text. */
     public static String say(int slot) {
         return CODE + ": the node holds keys of slot " + slot;
     }

@@ -1,16 +1,16 @@
 package io.slotkeeper.core.protocol;
 
-/** Why an agent kills its node by itself. The names are part of the agent protocol. */
+/** The reason why an agent kills its node on its own initiative. The names are part of the agent protocol. */
 public enum KillReason {
-    /** It does not. */
+    /** The agent is not killing the node. */
     NONE(""),
-    /** The node had no right to accept writes any more, and did not take the order to refuse them. */
+    /** The node's lease expired, and the node did not confirm the fence. */
     LEASE_OVER(
-            "it had neither a lease nor endorsements any more, and did not take the order to refuse writes although it had a processor"),
-    /** Writes were paused by order, nobody ended that in time, and the node did not take the order to refuse them. */
+            "its lease and its peer leases had expired, and it did not confirm the fence although it had enough CPU time"),
+    /** A write pause that the leader had requested timed out, and the node did not confirm the fence. */
     PAUSE_OVER(
-            "its pause of writes had run out, and it did not take the order to refuse them although it had a processor"),
-    /** A reason that a later release has. */
+            "its write pause had timed out, and it did not confirm the fence although it had enough CPU time"),
+    /** A reason that a later release has added. */
     OTHER("for a reason that this release does not know");
 
     private final String text;
@@ -19,7 +19,7 @@ public enum KillReason {
         this.text = text;
     }
 
-    /** A clause. */
+    /** Returns the reason as a clause whose subject is the node. */
     public String text() {
         return text;
     }

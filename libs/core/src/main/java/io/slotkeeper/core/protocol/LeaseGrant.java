@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The leader's acknowledgement of a heartbeat: the right of one server process to accept writes for a while.
+ * The leader's acknowledgement of a heartbeat. It permits one server process to accept writes for a limited time.
  *
- * @param term {@link Rank} of the Raft term of the leader, confirmed after the heartbeat had arrived
- * @param shard whose primary the node is
- * @param sentNanos send time of the acknowledged heartbeat on the agent's clock: the lease is counted from it
- * @param runId the process that it is given to
- * @param timing how long it lasts, and what goes with it
+ * @param term the leader's Raft term as a {@link Rank}. The leader confirmed its leadership after the heartbeat arrived
+ * @param shard the shard whose primary the node is
+ * @param sentNanos the send time of the acknowledged heartbeat, on the agent's clock. The lease starts at that time
+ * @param runId the run ID of the process that holds the lease
+ * @param timing the lease duration and the related timeouts
  * @param endorsers the agents of all replicas of the shard
  */
 public record LeaseGrant(
@@ -31,7 +31,7 @@ public record LeaseGrant(
     /**
      * Decodes a grant.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no grant of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid grant in this format
      */
     public static LeaseGrant decode(byte[] bytes) {
         return WireFormat.decode(bytes, FORMAT, "lease grant", LeaseGrant.class);

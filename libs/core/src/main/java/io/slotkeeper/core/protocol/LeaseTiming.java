@@ -1,16 +1,19 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * The durations that the safety argument hangs on ({@code docs/safety.md}). Agents learn them from the leader.
+ * The durations on which the split-brain protection depends (see {@code docs/safety.md}). Agents receive them from the
+ * leader.
  *
- * @param leaseMillis how long a primary may accept writes after it sent a heartbeat that was acknowledged, 500 to 60000
- * @param askBeforeMillis so long before its lease ends a primary's agent asks for endorsements; more than a heartbeat, and
- *     short enough for three heartbeats before it
- * @param fenceWithinMillis an agent whose lease has ended has its node fenced or killed within this time, 50 to the lease
- * @param driftPermille how far the rate of a monotonic clock may be off, in thousandths, 0 to 100
+ * @param leaseMillis how long a primary may accept writes after its agent sent a heartbeat that was acknowledged; 500
+ *     to 60000
+ * @param askBeforeMillis how long before the lease expires the primary's agent requests peer leases. It must exceed one
+ *     heartbeat interval, and leave three intervals of the lease before it
+ * @param fenceWithinMillis the time after the lease expires within which the agent fences or kills its node; from 50 up
+ *     to the lease duration
+ * @param driftPermille the maximum rate error of a monotonic clock, in thousandths; 0 to 100
  */
 public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWithinMillis, int driftPermille) {
-    /** Rhythm of reports in milliseconds that the rules below count on. */
+    /** The heartbeat interval in milliseconds that the validation assumes. */
     public static final long HEARTBEAT_MILLIS = 100;
 
     private static final long SHORTEST_MILLIS = 500;
@@ -28,15 +31,11 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
             throw new IllegalArgumentException("clock-drift is " + driftPermille + " thousandths; it must be 0 to 100");
         }
         if (fenceWithinMillis < 50 || fenceWithinMillis > leaseMillis) {
-            throw new IllegalArgumentException("fence-within is " + fenceWithinMillis
-                    + " ms; it must be 50 ms to the lease, " + leaseMillis + " ms");
+            throw new IllegalArgumentException("fence-within is " + fenceWithinMillis + " ms; it must be between 50 ms and the lease duration of " + leaseMillis + " ms");
         }
         if (askBeforeMillis <= HEARTBEAT_MILLIS
                 || HEARTBEATS_PER_LEASE * HEARTBEAT_MILLIS > leaseMillis - askBeforeMillis) {
-            throw new IllegalArgumentException("ask-before is " + askBeforeMillis
-                    + " ms; it must be more than a heartbeat, " + HEARTBEAT_MILLIS + " ms, and leave "
-                    + HEARTBEATS_PER_LEASE
-                    + " heartbeats of the lease, " + leaseMillis + " ms; raise --lease or lower ask-before");
+            throw new IllegalArgumentException("ask-before is " + askBeforeMillis + " ms; it must exceed the heartbeat interval of " + HEARTBEAT_MILLIS + " ms, and leave room for " + HEARTBEATS_PER_LEASE + " heartbeats in the lease of " + leaseMillis + " ms; raise --lease or lower ask-before");
         }
     }
 
@@ -45,32 +44,32 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
     }
 
     /**
-     * The other durations in proportion to the lease.
+     * Returns the timing for a lease duration, with the other durations in proportion.
      *
-     * @throws IllegalArgumentException if there is no room for them
+     * @throws IllegalArgumentException if the resulting durations are out of range
      */
     public static LeaseTiming ofLease(long leaseMillis) {
         return new LeaseTiming(leaseMillis, leaseMillis * 2 / 5, Math.max(50, leaseMillis / 4), 10);
     }
 
-    /** The same for a longer lease. */
+    /** Returns a timing whose lease lasts at least that long, up to the maximum of 60 s. */
     public LeaseTiming atLeast(long millis) {
         return millis <= leaseMillis ? this : ofLease(Math.min(millis, LONGEST_MILLIS));
     }
 
-    /** The lease in nanoseconds, for the clock of the agent that holds it. */
+    /** Returns the lease duration in nanoseconds, as measured by the agent that holds the lease. */
     public long leaseNanos() {
         return leaseMillis * NANOS_PER_MILLI;
     }
 
-    /** What another clock must count until the lease is over for certain, however the two clocks' rates differ. */
+    /** Returns how long another machine must wait until the lease has certainly expired, allowing for clock drift. */
     public long elsewhereNanos() {
         return elsewhere(leaseNanos());
     }
 
     /**
-     * What another clock must count until the node refuses writes for certain: the leader's from a heartbeat on, that of a
-     * replica's agent from a promise on.
+     * Returns how long another machine must wait until the node certainly rejects writes. The leader counts from a
+     * heartbeat, and a replica's agent counts from granting a peer lease.
      */
     public long harmlessAfterNanos() {
         return elsewhereNanos() + elsewhere(fenceWithinNanos());

@@ -8,19 +8,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Where the data of a node comes from: the replication histories that it has gone through, oldest first, and how far each one is known
- * to have come. A primary's agent notes it in the data itself, so whatever becomes of the data (a replica, a dump, an append-only file, a
- * restored volume), its lineage says how old it is. Redis itself knows one former history only, and of that in dumps only.
+ * The replication history of a node's data: the replication ids that the data has passed through, oldest first, each
+ * with the highest known offset.
  *
- * @param points at most {@link #MOST_POINTS}; empty for data in which nothing was noted yet
- * @param outlived {@link Rank} of the newest election of another node after which this data's primary went on, as when the other one died in the
- *     moment of its promotion; 0 for none. Earlier releases pass it over
+ * <p>The primary's agent writes this history into the data itself; each such write is a checkpoint. The history
+ * therefore travels with the data to a replica, an RDB, an AOF or a restored volume, and shows how old that data is.
+ * Redis itself remembers only one previous replication id, and saves it only in an RDB.
+ *
+ * @param points at most {@link #MOST_POINTS} entries; empty if the data has no checkpoint yet
+ * @param outlived the {@link Rank} of the newest election of another node that this data's primary survived, for
+ *     example because the candidate died during its promotion; 0 if there is none. Earlier releases ignore it
  */
 public record Lineage(List<Point> points, long outlived) {
-    /** Beyond that the older ones are forgotten, but for the first: it says that data is of the same shard, however old it is. */
+    /**
+     * The maximum number of entries. Beyond it the oldest entries are dropped, except the first, which shows that even
+     * very old data belongs to the same shard.
+     */
     public static final int MOST_POINTS = 16;
 
-    /** Nothing was noted. */
+    /** The history of data without any checkpoint. */
     public static final Lineage NONE = new Lineage(List.of(), 0);
 
     private static final int HISTORY_DIGITS = 12;
@@ -29,12 +35,13 @@ public record Lineage(List<Point> points, long outlived) {
     private static final Pattern POINT = Pattern.compile("([0-9a-f]{12}):([0-9]{1,18}):([1-8][0-9]{18}|[0-9]{1,18})");
 
     /**
-     * A place in a history.
+     * The progress of the data under one replication id.
      *
-     * @param history the first digits of {@code master_replid}: a primary draws another one when it starts and when it is promoted
-     * @param offset what the data holds at least of it, in bytes
-     * @param election {@link Rank} of the shard epoch with which the primary was elected: of two primaries the later one has the higher. 0 for
-     *     one that was there before anybody elected it
+     * @param history the first digits of {@code master_replid}. A primary generates a new id when it starts and when it
+     *     is promoted
+     * @param offset the offset in bytes that the data has reached at least
+     * @param election the shard epoch in which the primary was elected, as a {@link Rank}, so a later primary has a
+     *     higher value. It is 0 for a primary that was never elected
      */
     public record Point(String history, long offset, long election) {
         private String text() {
@@ -54,7 +61,7 @@ public record Lineage(List<Point> points, long outlived) {
         points = List.copyOf(kept);
     }
 
-    /** Reads what {@link #text} wrote; whatever else a text holds is passed over. */
+    /** Parses the output of {@link #text}, and ignores any other content. */
     public static Lineage parse(String text) {
         List<Point> points = new ArrayList<>();
         Matcher matcher = POINT.matcher(text);
@@ -65,22 +72,22 @@ public record Lineage(List<Point> points, long outlived) {
         return new Lineage(points, outlived.find() ? Long.parseLong(outlived.group(1)) : 0);
     }
 
-    /** Its points, separated by blanks. */
+    /** Returns the entries as text, separated by spaces. */
     public String text() {
         String text = points.stream().map(Point::text).collect(Collectors.joining(" "));
         return outlived == 0 ? text : text + " " + OUTLIVED + outlived;
     }
 
-    /** The same data, whose primary went on after an election of another node. */
+    /** Returns a copy which records that the data's primary survived the election of another node. */
     public Lineage outliving(long foreign) {
         return foreign <= outlived ? this : new Lineage(points, foreign);
     }
 
     /**
-     * The lineage of data that a primary has gone on writing.
+     * Returns the history after the primary has written up to that offset.
      *
      * @param replicationId {@code master_replid}, at least 12 digits
-     * @param election as far as it is known; no less than that of the data counts
+     * @param election the primary's election, if known. The election already in the history is used if it is higher
      */
     public Lineage reached(String replicationId, long offset, long election) {
         String history = replicationId.substring(0, HISTORY_DIGITS);
@@ -92,14 +99,15 @@ public record Lineage(List<Point> points, long outlived) {
         return new Lineage(next, outlived);
     }
 
-    /** The newest point. */
+    /** Returns the newest entry. */
     public Optional<Point> last() {
         return points.isEmpty() ? Optional.empty() : Optional.of(points.get(points.size() - 1));
     }
 
     /**
-     * Whether data of this lineage holds everything that was noted in the other's, or was written by a later primary of the same shard:
-     * what the former one had not passed on was given up when that one was elected.
+     * Returns whether this data can safely replace the other data. That is the case if it contains the other's last
+     * checkpoint, or if a later primary of the same shard wrote it. Writes that the earlier primary had not replicated
+     * were given up at that election.
      */
     public boolean covers(Lineage other) {
         Optional<Point> newest = other.last();
@@ -108,7 +116,10 @@ public record Lineage(List<Point> points, long outlived) {
                 || (isRelatedTo(other) && isOfLaterPrimary(other));
     }
 
-    /** Whether something was noted after that place. The same offset says nothing: that of a primary without replicas stands still. */
+    /**
+     * Returns whether the history has a checkpoint after that position. An equal offset proves nothing, because the
+     * offset of a primary without replicas does not advance.
+     */
     public boolean isPast(HistoryPoint place) {
         return points.stream()
                 .map(point -> HistoryPoint.of(point.history, point.offset))
@@ -121,12 +132,15 @@ public record Lineage(List<Point> points, long outlived) {
         return mine > theirs || (mine == theirs && outlived > other.outlived);
     }
 
-    /** The newest after which this data counted: that of its primary, or one which that has outlived. */
+    /**
+     * Returns the newest election for which this data is authoritative: the election of its primary, or a later one
+     * that the primary survived.
+     */
     public long newestElection() {
         return Math.max(outlived, election());
     }
 
-    /** With which the newest data was written. */
+    /** Returns the election of the primary that wrote the newest data. */
     public long election() {
         return last().map(Point::election).orElse(0L);
     }

@@ -5,13 +5,14 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 
 /**
- * What in a node's view of the cluster should not last.
+ * The parts of a node's cluster view that should be only temporary.
  *
- * @param openSlots its marks of slots on their way
- * @param lostPeers nodes that it knows but has no connection to, by id; at most {@link #MOST_PEERS}, the lowest
+ * @param openSlots the slots that the node has in the IMPORTING or MIGRATING state
+ * @param lostPeers the ids of nodes that the node knows but is not connected to; only the lowest {@link #MOST_PEERS}
+ *     ids
  */
 public record LooseEnds(List<OpenSlotGroup> openSlots, List<NodeId> lostPeers) {
-    /** A node that lost all others must not make its reports long. */
+    /** Limits the size of the heartbeats of a node that is disconnected from all other nodes. */
     public static final int MOST_PEERS = 16;
 
     public static final LooseEnds NONE = new LooseEnds(List.of(), List.of());
@@ -23,7 +24,7 @@ public record LooseEnds(List<OpenSlotGroup> openSlots, List<NodeId> lostPeers) {
                 : lostPeers.stream().sorted().limit(MOST_PEERS).toList();
     }
 
-    /** All slots that are marked, whatever their way. */
+    /** Returns all slots in the IMPORTING or MIGRATING state. */
     public SlotSet open() {
         return OpenSlotGroup.all(openSlots);
     }

@@ -10,19 +10,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a node reports about itself that can stop a slot migration. Agents of earlier releases report none of it.
+ * The properties of a node that can block a slot migration. Agents of earlier releases do not report them.
  *
- * @param indexes names of its search indexes
- * @param indexesHidden it may have search indexes, but refuses to list them
- * @param otherDatabases it has keys in databases other than 0
- * @param refusedCommands those of {@link #SOURCE_COMMANDS} and {@link #TARGET_COMMANDS} that are known to be disabled or denied
+ * @param indexes the names of the node's search indexes
+ * @param indexesHidden the node may have search indexes, but refuses to list them
+ * @param otherDatabases the node has keys in databases other than 0
+ * @param refusedCommands the commands in {@link #SOURCE_COMMANDS} and {@link #TARGET_COMMANDS} that are known to be
+ *     disabled or denied
  */
 public record MigrationTraits(
         Set<String> indexes, boolean indexesHidden, boolean otherDatabases, Set<String> refusedCommands) {
-    /** Deletes the source's leftover keys, after the slots have moved. */
+    /** The command that deletes the source's leftover keys after the slots have moved. */
     public static final String CLEANUP_COMMAND = "UNLINK";
 
-    /** What a migration runs on the source. */
+    /** The commands that a migration runs on the source. */
     public static final List<String> SOURCE_COMMANDS = List.of(
             "CLIENT PAUSE",
             "CLIENT UNPAUSE",
@@ -35,7 +36,7 @@ public record MigrationTraits(
             "PTTL",
             CLEANUP_COMMAND);
 
-    /** What a migration runs on the target. */
+    /** The commands that a migration runs on the target. */
     public static final List<String> TARGET_COMMANDS = List.of(
             "CLIENT PAUSE",
             "CLIENT UNPAUSE",
@@ -58,7 +59,7 @@ public record MigrationTraits(
         refusedCommands = Collections.unmodifiableSet(new TreeSet<>(refusedCommands));
     }
 
-    /** As figures of a {@link CommandReply}. */
+    /** Returns these properties as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
         Map<String, Long> figures = new TreeMap<>();
         indexes.forEach(name -> figures.put(INDEX + name, 1L));
@@ -68,7 +69,7 @@ public record MigrationTraits(
         return figures;
     }
 
-    /** Reads what {@link #toMap} wrote; empty if the figures do not contain it. */
+    /** Reads the output of {@link #toMap}; empty if the stats do not contain it. */
     public static Optional<MigrationTraits> of(Map<String, Long> figures) {
         return Optional.ofNullable(figures.get(HIDDEN))
                 .map(hidden -> new MigrationTraits(

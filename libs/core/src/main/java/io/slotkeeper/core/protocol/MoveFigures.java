@@ -3,15 +3,16 @@ package io.slotkeeper.core.protocol;
 import java.util.Map;
 
 /**
- * What an agent reports of an order to move keys.
+ * The progress that an agent reports for a command that moves keys.
  *
- * @param moved keys that have left the node
- * @param bytes memory that they took, as far as it was measured
- * @param left keys of the slots that are still there; of copies, purges and atomic moves only whether any is left, 1 or 0
- * @param blockedMicros the longest time that one batch blocked the node
+ * @param moved the number of keys that the node has sent
+ * @param bytes the memory usage of those keys, as far as it was measured
+ * @param left the number of keys that remain in the slots. For copies, purges and atomic migrations it is only a flag:
+ *     1 if any keys remain, otherwise 0
+ * @param blockedMicros the longest time for which one batch of keys blocked the node
  */
 public record MoveFigures(long moved, long bytes, long left, long blockedMicros) {
-    /** As they stand in a {@link CommandReply}. */
+    /** Returns these values as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
         return Map.of(
                 "moved", moved,
@@ -20,7 +21,7 @@ public record MoveFigures(long moved, long bytes, long left, long blockedMicros)
                 "blockedMicros", blockedMicros);
     }
 
-    /** Reads what {@link #toMap} wrote. Without figures nothing counts as moved, and something as left. */
+    /** Reads the output of {@link #toMap}. Missing values mean that nothing was moved and that keys remain. */
     public static MoveFigures of(Map<String, Long> figures) {
         return new MoveFigures(
                 figures.getOrDefault("moved", 0L),

@@ -1,22 +1,26 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * Bounds of one order to move keys.
+ * The limits for one command that moves keys.
  *
- * @param maxKeys most keys to move before the answer; 0 for no bound
- * @param maxMillis how long to go on before the answer, 1 or more
- * @param maxBlockMillis how long one batch may block the node, 1 or more; batches are adapted to it
- * @param bigKeyBytes a key that takes more memory than this moves alone, with all the time that it needs; 0 when the slots
- *     are not expected to hold one
+ * @param maxKeys the maximum number of keys to move before replying; 0 for no limit
+ * @param maxMillis the maximum time to work before replying; 1 or more
+ * @param maxBlockMillis how long one batch of keys may block the node; 1 or more. The agent adapts the batch size to
+ *     this limit
+ * @param bigKeyBytes a key that uses more memory than this is moved on its own, with as much time as it needs; 0 if the
+ *     slots are not expected to hold such a key
  */
 public record MoveLimits(long maxKeys, long maxMillis, long maxBlockMillis, long bigKeyBytes) {
-    /** An order that moves big keys may work for so long before it is given up. */
+    /** The timeout of a command that moves big keys. */
     public static final long BIG_KEY_MILLIS = 600_000;
 
-    /** The longest block there may be; it is also what a move at full speed is given. */
+    /** The highest allowed {@code maxBlockMillis}. A migration at full speed uses this value. */
     public static final long LONGEST_BLOCK_MILLIS = 1000;
 
-    /** A copy gives way long before it blocks a node: when clients wait for a quarter of that. */
+    /**
+     * Returns the client latency above which a copy slows down: a quarter of {@code maxBlockMillis}, or no limit at
+     * full speed.
+     */
     public long toleratedWaitNanos() {
         return maxBlockMillis >= LONGEST_BLOCK_MILLIS ? Long.MAX_VALUE : maxBlockMillis * 1_000_000 / 4;
     }

@@ -9,11 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@link Heartbeat} section on write obstacles, users, functions and declarations. Readers ignore names that they do not know.
+ * The {@link Heartbeat} section about write obstacles, ACL users, functions and the managed configuration. Readers
+ * ignore unknown names.
  *
- * @param agent stable name of the agent
- * @param instance which process of that agent speaks
- * @param facts by name
+ * @param agent the stable name of the agent
+ * @param instance the id of the agent process
+ * @param facts the values by name
  */
 public record NodeCondition(String agent, String instance, SortedMap<String, String> facts) {
     private static final int FORMAT = 1;
@@ -34,10 +35,11 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     }
 
     /**
-     * Of a node's answers.
+     * Creates the section from the node's replies.
      *
-     * @param users ACL users to a digest of their rights; absent when the agent may not read them
-     * @param libraries libraries of functions to a digest of their code; absent when the server has none, or the agent may not read them
+     * @param users a digest of the rules of each ACL user; absent if the agent may not read the users
+     * @param libraries a digest of the code of each function library; absent if the server does not support functions,
+     *     or the agent may not read them
      */
     public static NodeCondition of(
             String agent,
@@ -59,7 +61,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         });
     }
 
-    /** Why the node takes no writes; empty when it does, as far as it says. */
+    /** Returns the reason why the node rejects writes, or empty if it reports none. */
     public Optional<WriteObstacle> obstacle() {
         String named = facts.getOrDefault(OBSTACLE, "");
         if (named.isEmpty()) {
@@ -70,14 +72,14 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
                 .findFirst();
     }
 
-    /** ACL users to a digest of their rights; absent when nobody knows. */
+    /** Returns a digest of the rules of each ACL user; absent if the users are unknown. */
     public Optional<SortedMap<String, String>> users() {
         return named(USER);
     }
 
     /**
-     * Returns a copy with digests of what the users' rules mean, which are the same on all server versions. The digests of {@link #users} depend on how
-     * a server prints the rules; they remain for leaders of 0.2.
+     * Returns a copy with digests of the users' normalized rules, which are the same on all server versions. The
+     * digests in {@link #users} depend on how a server prints the rules, and remain for leaders of release 0.2.
      */
     public NodeCondition withUserRules(Optional<Map<String, String>> digests) {
         SortedMap<String, String> more = new TreeMap<>(facts);
@@ -85,22 +87,23 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, more);
     }
 
-    /** See {@link #withUserRules}; absent from agents of 0.2. */
+    /** Returns the digests of {@link #withUserRules}; absent for agents of release 0.2. */
     public Optional<SortedMap<String, String>> userRules() {
         return named(USER_RULES);
     }
 
-    /** Libraries of functions to a digest of their code; absent when nobody knows. */
+    /** Returns a digest of the code of each function library; absent if the libraries are unknown. */
     public Optional<SortedMap<String, String>> libraries() {
         return named(LIBRARY);
     }
 
     /**
-     * The same with what has become of the declarations for all nodes.
+     * Returns a copy with the state of the managed users, settings and functions on the node.
      *
-     * @param revision that the node has; 0 for none
-     * @param refused what the node does not take of them, for people; empty when it takes all
-     * @param changed names with their kinds that somebody has changed at the node since, and what they are there now
+     * @param revision the revision that the node has applied; 0 for none
+     * @param refused a message about the entries that the node rejects; empty if it accepts all
+     * @param changed the entries that were changed manually on the node since then, by prefixed name, with their
+     *     current values
      */
     public NodeCondition withDeclared(long revision, String refused, Map<String, String> changed) {
         SortedMap<String, String> more = new TreeMap<>(facts);
@@ -116,7 +119,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /**
      * Returns a copy with facts about the server process.
      *
-     * @param release for example {@code Valkey 9.1.0}
+     * @param release the product and version, such as {@code Valkey 9.1.0}
      */
     public NodeCondition withProcess(String release, BootGuard guard) {
         SortedMap<String, String> more = new TreeMap<>(facts);
@@ -135,13 +138,13 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, more);
     }
 
-    /** See {@link #withImport}; agents of 0.2 do not report it. */
+    /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */
     public Optional<UnfinishedImport> unfinishedImport() {
         return Optional.ofNullable(facts.get(IMPORT_SOURCE))
                 .map(source -> new UnfinishedImport(source, Boolean.parseBoolean(facts.get(IMPORT_RUNNING))));
     }
 
-    /** The product and version of the server; agents of 0.2 do not report it. */
+    /** Returns the product and version of the server. Agents of release 0.2 do not report them. */
     public Optional<ServerRelease> release() {
         return ServerRelease.parse(facts.getOrDefault(SERVER, ""));
     }
@@ -153,18 +156,23 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
                 .orElse(BootGuard.UNKNOWN);
     }
 
-    /** The revision of the declarations that the node has; absent when its agent knows nothing of such. */
+    /**
+     * Returns the revision of the managed configuration that the node has applied; absent if its agent does not support
+     * that feature.
+     */
     public OptionalLong declaredRevision() {
         String revision = facts.getOrDefault(DECLARED, "");
         return revision.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(revision)) : OptionalLong.empty();
     }
 
-    /** What the node does not take of the declarations; empty when it takes all. */
+    /** Returns a message about the managed entries that the node rejects; empty if it accepts all. */
     public String refusedDeclarations() {
         return facts.getOrDefault(REFUSED, "");
     }
 
-    /** Names, with their kinds, of what is declared and was changed at the node by hand, and what they are there now. */
+    /**
+     * Returns the managed entries that were changed manually on the node, by prefixed name, with their current values.
+     */
     public SortedMap<String, String> changedByHand() {
         return named(CHANGED).orElseGet(TreeMap::new);
     }
@@ -181,7 +189,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return Optional.of(values);
     }
 
-    /** Without the values: the hash of a password may be among them. */
+    /** Omits the values, which may include a password hash. */
     @Override
     public String toString() {
         return "NodeCondition[agent=" + agent + ", facts=" + facts.keySet() + "]";
@@ -192,9 +200,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     }
 
     /**
-     * Decodes a message.
+     * Decodes the section.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are none of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid section in this format
      */
     public static NodeCondition decode(byte[] bytes) {
         return WireFormat.decode(bytes, FORMAT, "node condition", NodeCondition.class);

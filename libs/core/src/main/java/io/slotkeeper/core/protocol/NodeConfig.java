@@ -6,15 +6,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The settings of a node that Slotkeeper changes while it is in charge.
+ * The settings that Slotkeeper changes on a node while it manages that node.
  *
  * @param noFailover {@code cluster-replica-no-failover}
- * @param allowsMigration {@code cluster-allow-replica-migration}; false for a server that does not know it
+ * @param allowsMigration {@code cluster-allow-replica-migration}; false if the server does not have this setting
  * @param needsFullCoverage {@code cluster-require-full-coverage}
  * @param nodeTimeoutMillis {@code cluster-node-timeout}
  * @param disklessSync {@code repl-diskless-sync}
- * @param syncDelaySeconds {@code repl-diskless-sync-delay}, see {@link SyncGuard}
- * @param minReplicas {@code min-replicas-to-write}; of a fenced node: what it is without the fence
+ * @param syncDelaySeconds {@code repl-diskless-sync-delay}; see {@link SyncGuard}
+ * @param minReplicas {@code min-replicas-to-write}; for a fenced node, the value that applies without the fence
  * @param maxLagSeconds {@code min-replicas-max-lag}
  */
 public record NodeConfig(
@@ -26,33 +26,36 @@ public record NodeConfig(
         int syncDelaySeconds,
         int minReplicas,
         int maxLagSeconds) {
-    /** What Redis runs with when nobody has set anything. */
+    /** The Redis defaults. */
     public static final NodeConfig DEFAULTS = new NodeConfig(false, true, true, 15_000, true, 5, 0, 10);
 
-    /** What Redis must not do by itself while Slotkeeper is in charge. */
+    /** The settings that keep Redis from acting on its own while Slotkeeper manages it. */
     public static final Map<String, String> REQUIRED = Map.of(
             "cluster-replica-no-failover", "yes",
             "cluster-allow-replica-migration", "no",
             "cluster-require-full-coverage", "no",
             "cluster-node-timeout", "15000",
             "repl-diskless-sync", "yes",
-            // Above 0, so many replicas are fed at once, however long the delay is.
+            // With a value above 0, a full sync starts as soon as that many replicas are waiting, regardless of the
+            // delay.
             "repl-diskless-sync-max-replicas", "0",
-            // Otherwise a replica evicts keys by itself, and lacks them when it is promoted.
+            // Otherwise a replica evicts keys on its own, and lacks them after a promotion.
             "replica-ignore-maxmemory", "yes");
 
     /**
-     * Also set, unless the operator declares another value. Not required, since config files and leaders of earlier releases do not set them.
+     * Settings that are also applied, unless a managed setting overrides them. They are not required, because the
+     * config files and leaders of earlier releases do not set them.
      */
     public static final Map<String, String> ADVISED = Map.of(
-            // A primary that drops its backlog draws a new replication id, and the lag of its replicas becomes unknown.
+            // A primary that drops its backlog generates a new replication id, so the lag of its replicas becomes
+            // unknown.
             "repl-backlog-ttl", "0",
             // Redis 8 crashes when a background VADD ... CAS completes during CLIENT PAUSE WRITE.
             "vset-force-single-threaded-execution", "yes");
 
     private static final NodeConfig WANTED = of(REQUIRED);
 
-    /** Reads the values that a server told; one that it did not tell counts as off or 0. */
+    /** Parses the result of {@code CONFIG GET}. A missing setting counts as off or 0. */
     public static NodeConfig of(Map<String, String> told) {
         return new NodeConfig(
                 isOn(told, "cluster-replica-no-failover"),
@@ -75,16 +78,16 @@ public record NodeConfig(
     }
 
     /**
-     * Whether all of {@link #REQUIRED} is in force.
+     * Returns whether all {@link #REQUIRED} settings are in effect.
      *
-     * @param told what the server said, by name; what it did not name it does not know
+     * @param told the settings that the server reported. A missing setting is unknown to that server, and is ignored
      */
     public static boolean areAsRequired(Map<String, String> told) {
         return REQUIRED.entrySet().stream()
                 .allMatch(wanted -> wanted.getValue().equals(told.getOrDefault(wanted.getKey(), wanted.getValue())));
     }
 
-    /** Whether all of {@link #REQUIRED} that this holds is in force. */
+    /** Returns whether the {@link #REQUIRED} settings that this record contains are in effect. */
     public boolean isAsRequired() {
         return noFailover == WANTED.noFailover
                 && allowsMigration == WANTED.allowsMigration
@@ -94,8 +97,11 @@ public record NodeConfig(
     }
 
     /**
-     * What a node that is adopted gets back one day. One that has all of {@link #REQUIRED} was in Slotkeeper's charge before, and nobody
-     * knows any more what it was then: it gets Redis' defaults, so that it is failed over again. How many replicas a write needs stays.
+     * Returns the settings to restore when an adopted node is released.
+     *
+     * <p>If the node already has all {@link #REQUIRED} settings, Slotkeeper has managed it before, and its original
+     * settings are unknown. Such a node gets the Redis defaults, which re-enable automatic failover. Its
+     * {@code min-replicas-to-write} and {@code min-replicas-max-lag} are kept.
      */
     public NodeConfig toBeRestored() {
         return isAsRequired()
@@ -111,12 +117,15 @@ public record NodeConfig(
                 : this;
     }
 
-    /** What of {@link #REQUIRED} is not in force: name, value, and what it is now; empty when all is. */
+    /**
+     * Describes the {@link #REQUIRED} settings that are not in effect, each with its name, required value and current
+     * value. Returns an empty string if all are in effect.
+     */
     public String toBeChanged() {
         return changesTo(REQUIRED);
     }
 
-    /** The settings that have other values than these, as a list for people. */
+    /** Describes the settings whose values differ from the given ones, as a list for messages. */
     public String changesTo(Map<String, String> wanted) {
         SortedMap<String, String> now = settings();
         return new TreeMap<>(wanted)
@@ -128,7 +137,7 @@ public record NodeConfig(
                         .collect(Collectors.joining(", "));
     }
 
-    /** Returns a copy whose sync delay stands for that state. */
+    /** Returns a copy whose sync delay stores that guard state. */
     public NodeConfig withSyncGuard(SyncGuard guard) {
         return new NodeConfig(
                 noFailover,
@@ -141,7 +150,7 @@ public record NodeConfig(
                 maxLagSeconds);
     }
 
-    /** Name to value, as {@code CONFIG SET} takes them. */
+    /** Returns the settings as names and values for {@code CONFIG SET}. */
     public SortedMap<String, String> settings() {
         SortedMap<String, String> settings = new TreeMap<>();
         settings.put("cluster-replica-no-failover", yesNo(noFailover));

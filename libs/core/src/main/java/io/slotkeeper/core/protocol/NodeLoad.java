@@ -6,23 +6,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@link Heartbeat} section on the node's load, measured every two seconds. No decision depends on it. Readers ignore unknown names.
+ * The {@link Heartbeat} section about the node's load, which is measured every two seconds. No decision depends on it.
+ * Readers ignore unknown names.
  *
- * @param agent stable name of the agent
- * @param figures by name: the constants of this class
+ * @param agent the stable name of the agent
+ * @param figures the metrics, named by the constants of this class
  */
 public record NodeLoad(String agent, SortedMap<String, Long> figures) {
-    /** Memory that the server has allocated. */
+    /** The memory that the server has allocated. */
     public static final String MEMORY_BYTES = "memoryBytes";
-    /** Its {@code maxmemory}; 0 when there is no limit. */
+    /** The server's {@code maxmemory}; 0 if there is no limit. */
     public static final String MEMORY_LIMIT_BYTES = "memoryLimitBytes";
-    /** Connections of clients, without the agent's own. */
+    /** The number of client connections, excluding those of the agent. */
     public static final String CLIENTS = "clients";
-    /** Commands in a second, over the last two, without those that only ask how the server is. */
+    /** Commands per second over the last two seconds, excluding monitoring commands. */
     public static final String OPERATIONS_PER_SECOND = "operationsPerSecond";
-    /** Keys that were evicted in a second, over the last two. */
+    /** Evicted keys per second over the last two seconds. */
     public static final String EVICTIONS_PER_SECOND = "evictionsPerSecond";
-    /** The longest that it took to answer its agent in the last two seconds: so long did clients wait, too. */
+    /** The slowest response to the agent in the last two seconds. Clients had to wait as long. */
     public static final String SLOWEST_ANSWER_MICROS = "slowestAnswerMicros";
 
     private static final int FORMAT = 1;
@@ -40,9 +41,9 @@ public record NodeLoad(String agent, SortedMap<String, Long> figures) {
     }
 
     /**
-     * Decodes a message.
+     * Decodes the section.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are none of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid section in this format
      */
     public static NodeLoad decode(byte[] bytes) {
         return WireFormat.decode(bytes, FORMAT, "node load", NodeLoad.class);

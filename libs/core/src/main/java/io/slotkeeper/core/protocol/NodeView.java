@@ -7,30 +7,31 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node said of itself and its cluster when it last answered.
+ * The state that a node reported about itself and its cluster in its latest reply.
  *
- * @param id its cluster node id
- * @param runId drawn by the process at start; another one means a restart
- * @param serverVersion e.g. {@code 7.0.15}
+ * @param id the cluster node id
+ * @param runId the run ID, which changes with every restart
+ * @param serverVersion the version, such as {@code 7.0.15}
  * @param role primary or replica
- * @param primary the primary it follows, when it is a replica
- * @param replicationId id of the data set's history ({@code master_replid})
- * @param offset replication offset in bytes: what a primary has written, what a replica has received
- * @param linkUp replica: the link to its primary is up
- * @param synced replica: it holds a complete data set, so the first sync is over and none is running
- * @param keys number of keys in database 0
- * @param configEpoch Redis config epoch
- * @param slots the slots that it believes to own
- * @param viewDigest digest of all slot ownership it believes in, see {@link ViewDigest}
- * @param knownNodes number of cluster nodes it knows and has shaken hands with, itself included
- * @param looseEnds what in its view of the cluster should not last
+ * @param primary for a replica: the primary that it replicates from
+ * @param replicationId {@code master_replid}
+ * @param offset the replication offset in bytes: the amount that a primary has written, or that a replica has received
+ * @param linkUp for a replica: its replication link is up
+ * @param synced for a replica: it holds a complete data set, because its first sync has finished and no sync is running
+ * @param keys the number of keys in database 0
+ * @param configEpoch the Redis config epoch
+ * @param slots the slots that the node claims
+ * @param viewDigest a digest of the node's view of all slot owners; see {@link ViewDigest}
+ * @param knownNodes the number of cluster nodes that have completed a handshake with the node, including itself
+ * @param looseEnds the node's open slots and disconnected peers
  * @param clusterOk {@code cluster_state:ok}
- * @param fenced it refuses writes because it was told to ({@code min-replicas-to-write 255})
- * @param syncHeld full syncs are blocked until {@link Order.AllowSync}; {@link #syncGuard()} says why
- * @param configured the settings that Slotkeeper needs are in force
- * @param config the settings that Slotkeeper changes, as they are now
- * @param redundancy whether its writes depend on its replicas
- * @param resumed where the data ended that its process read from disk as a primary, unless it has copied other data since
+ * @param fenced the node rejects writes because it is fenced ({@code min-replicas-to-write 255})
+ * @param syncHeld full syncs are blocked until {@link Order.AllowSync}; {@link #syncGuard()} gives the reason
+ * @param configured the settings that Slotkeeper requires are in effect
+ * @param config the current values of the settings that Slotkeeper changes
+ * @param redundancy how many replicas a write needs, and how many are available
+ * @param resumed the end of the data that the process loaded from disk as a primary, unless a full sync has replaced
+ *     that data since
  */
 public record NodeView(
         NodeId id,
@@ -55,10 +56,13 @@ public record NodeView(
         NodeConfig config,
         Redundancy redundancy,
         Resumed resumed) {
-    /** What every release of Valkey tells as its version of Redis. */
+    /** The {@code redis_version} that every Valkey release reports. */
     public static final String VERSION_OF_VALKEY = "7.2.4";
 
-    /** How far a {@code PING} in the replication stream moves the offset; there is at most one a second. */
+    /**
+     * The number of bytes by which a {@code PING} in the replication stream advances the offset. A primary sends at
+     * most one per second.
+     */
     public static final long SIGN_OF_LIFE_BYTES = 14;
 
     public NodeView {
@@ -74,8 +78,8 @@ public record NodeView(
     }
 
     /**
-     * Whether this primary has started from an old dump, and a replica has more of what was written after it. The offsets of both go on
-     * from the dump's, so the one with the higher one has taken more.
+     * Returns whether this primary restarted from an old RDB, and the replica has more of the writes that followed.
+     * Both offsets continue from the offset of the RDB, so the node with the higher offset has more writes.
      */
     public boolean lacksWritesOf(NodeView replica) {
         return !resumed.replicationId().isEmpty()
@@ -84,17 +88,23 @@ public record NodeView(
                 && replica.offset() > offset;
     }
 
-    /** A primary that has started as one, from whatever was on its disk, and that nobody has allowed yet to feed its replicas. */
+    /**
+     * Returns whether this node started as a primary with the data on its disk, and the leader has not enabled full
+     * syncs yet.
+     */
     public boolean isUnproven() {
         return role == NodeRole.PRIMARY && syncGuard() == SyncGuard.UNVERIFIED;
     }
 
-    /** A primary that was elected since it started, and that nobody has allowed yet to feed its replicas. */
+    /** Returns whether this primary was elected after it started, and the leader has not enabled full syncs yet. */
     public boolean isElected() {
         return role == NodeRole.PRIMARY && syncGuard() == SyncGuard.ELECTED;
     }
 
-    /** Whether the node serves full syncs, and why not. {@link #syncHeld} has precedence: the agent reports it while it is still setting the guard. */
+    /**
+     * Returns whether the node serves full syncs, and if not, why. {@link #syncHeld} takes precedence, because the
+     * agent reports it while it is still setting the guard.
+     */
     public SyncGuard syncGuard() {
         SyncGuard stored = SyncGuard.of(config.syncDelaySeconds());
         if (syncHeld == stored.awaitsLeader()) {
@@ -103,12 +113,18 @@ public record NodeView(
         return syncHeld ? SyncGuard.UNVERIFIED : SyncGuard.OPEN;
     }
 
-    /** Of a primary: it is fenced, has just started, or has lost touch with most of the others. */
+    /**
+     * Returns whether this primary rejects writes: it is fenced, has just started, or cannot reach most other
+     * primaries.
+     */
     public boolean refusesWrites() {
         return fenced || !clusterOk;
     }
 
-    /** Whether the version implies the capability. A view cannot tell Valkey from Redis 7.2.4; {@link Heartbeat#capabilities} can. */
+    /**
+     * Returns whether the reported version implies the capability. The version cannot distinguish Valkey from Redis
+     * 7.2.4; {@link Heartbeat#capabilities} can.
+     */
     public boolean implies(Capability capability) {
         return capability.isIn(ServerRelease.ofRedisVersion(serverVersion));
     }
@@ -121,22 +137,31 @@ public record NodeView(
         return implies(Capability.SPREADS_BANS);
     }
 
-    /** Whether a takeover may delete keys of slots that the node does not own: Redis 8.4 does for those that its primary last moved by itself. */
+    /**
+     * Returns whether a takeover may delete keys of slots that the node does not own. Redis 8.4 does so for the slots
+     * of its primary's last atomic migration.
+     */
     public boolean mayTrimAtTakeover() {
         return implies(Capability.MAY_HIDE_KEYS);
     }
 
-    /** A primary that owns slots of a shard; any primary if the shard has none. */
+    /**
+     * Returns whether this node is a primary that owns some of a shard's slots. If the shard has no slots, any primary
+     * qualifies.
+     */
     public boolean isPrimaryOf(SlotSet shard) {
         return role == NodeRole.PRIMARY && (shard.isEmpty() || slots.intersects(shard));
     }
 
-    /** Whether it says what an earlier view has said, but for how much was written. */
+    /** Returns whether the state is unchanged since the earlier one, apart from the write progress. */
     public boolean repeats(NodeView earlier) {
         return (keys == 0) == (earlier.keys == 0) && isAlikeButForProgress(earlier);
     }
 
-    /** Spelled out: this is asked for every heartbeat, and without the optimising compiler a record's own {@code equals} takes ten times as long. */
+    /**
+     * Compares all fields except the offset and the key count. Written by hand because it runs for every heartbeat, and
+     * a record's generated {@code equals} is ten times slower without the optimizing compiler.
+     */
     boolean isAlikeButForProgress(NodeView other) {
         return Objects.equals(id, other.id)
                 && runId.equals(other.runId)

@@ -6,19 +6,19 @@ import java.util.Collection;
 import java.util.Objects;
 
 /**
- * Marks of {@code CLUSTER SETSLOT} on one node: slots on their way. A move opens a thousand at a time, and every report names them,
- * so those with the same way stand together.
+ * Slots that one node has in the IMPORTING or MIGRATING state, with the same direction and peer. A migration opens a
+ * thousand slots at a time and every node report lists them, so they are grouped.
  *
- * @param direction whether the node gives or takes them
- * @param peer the node at the other end
- * @param slots at least one
+ * @param direction whether the node is the source or the target
+ * @param peer the other node of the migration
+ * @param slots at least one slot
  */
 public record OpenSlotGroup(Direction direction, NodeId peer, SlotSet slots) {
-    /** Which end of the way the node is. The names are part of the agent protocol. */
+    /** The node's side of the migration. The names are part of the agent protocol. */
     public enum Direction {
-        /** The node answers ASK for keys that it has no more. */
+        /** The node is the source. It replies with ASK for keys that it no longer has. */
         MIGRATING,
-        /** The node takes keys of a slot that another owns, from clients that say ASKING. */
+        /** The node is the target. It accepts commands for the slot from clients that send ASKING. */
         IMPORTING
     }
 
@@ -28,7 +28,7 @@ public record OpenSlotGroup(Direction direction, NodeId peer, SlotSet slots) {
         Objects.requireNonNull(slots);
     }
 
-    /** The slots of all of them. */
+    /** Returns the slots of all groups. */
     public static SlotSet all(Collection<OpenSlotGroup> open) {
         return open.stream().map(OpenSlotGroup::slots).reduce(SlotSet.empty(), SlotSet::union);
     }

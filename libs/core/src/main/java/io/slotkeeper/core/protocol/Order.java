@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What an agent is told to do with its node. An order whose end is already reached is answered DONE at once. */
+/**
+ * A command that the leader sends to an agent to act on its node. If the node is already in the requested state, the
+ * agent replies DONE at once.
+ */
 public sealed interface Order
         permits Order.Configure,
                 Order.Meet,
@@ -41,10 +44,10 @@ public sealed interface Order
     }
 
     /**
-     * Put settings in force with {@code CONFIG SET}, one at a time, remembering the former value of each. Settings that
-     * the server does not know are passed over.
+     * Applies settings with {@code CONFIG SET}, one at a time, and remembers the previous value of each. Settings that
+     * the server does not know are skipped.
      *
-     * @param settings name to value
+     * @param settings the values by setting name
      */
     record Configure(Map<String, String> settings) implements Order {
         public Configure {
@@ -53,9 +56,9 @@ public sealed interface Order
     }
 
     /**
-     * {@code CLUSTER MEET} every peer that is not known yet at that address.
+     * Runs {@code CLUSTER MEET} for every peer that the node does not know at that address yet.
      *
-     * @param peers nodes to meet; the agent's own node among them is passed over
+     * @param peers the nodes to meet. The agent's own node is skipped
      */
     record Meet(List<Endpoint> peers) implements Order {
         public Meet {
@@ -64,35 +67,39 @@ public sealed interface Order
     }
 
     /**
-     * Give up all slots, then all keys, so that the node can become a replica: for a node that took itself for a primary
-     * while its shard had another. Does nothing to a replica.
+     * Makes the node drop all slots and then delete all keys, so that it can become a replica. It is sent to a node
+     * that acts as a primary although its shard has another primary. It has no effect on a replica.
      */
     record Yield() implements Order {}
 
     /**
-     * {@code CLUSTER REPLICATE}. Fails, to be tried again, while the node does not know the primary yet.
+     * Runs {@code CLUSTER REPLICATE}. Fails while the node does not know the primary yet, and should then be retried.
      *
-     * @param primary the node to follow
+     * @param primary the node to replicate from
      */
     record Follow(NodeId primary) implements Order {}
 
     /**
-     * Make the node, a replica, the primary of its shard: wait until it has received the replication stream up to an
-     * offset, then {@code MULTI}, {@code CLUSTER FAILOVER TAKEOVER}, {@code EXEC}, then verify role and slots.
+     * Promotes the node, a replica, to the primary of its shard. The agent waits until the node has received the
+     * replication stream up to an offset. It then runs {@code CLUSTER FAILOVER TAKEOVER} in a transaction, and verifies
+     * the role and the slots.
      *
-     * @param slots of the shard; it is promoted when it owns any of them, since it may not have heard of the last ones that came or went
-     * @param others slots of other shards: what it takes for its shard's it would claim, and win, so it has to have heard first
-     * @param minOffset replication offset to have received first, 0 when there is nothing to wait for
-     * @param history which data is meant, empty for any. With an offset, the replication id that it belongs to: a replica that follows another
-     *     primary in this moment has as many bytes of other writes. Without one, the run id of the process that was chosen, which agents of
-     *     0.1 pass over
-     * @param harmlessRun process of the former primary that accepts no writes for certain: it is gone, or was fenced or
-     *     paused by order; empty when its lease was waited out instead. A promise to that process need not be kept
-     * @param timing how long the new primary may serve before it needs a lease, and how long promises last
-     * @param marks what it is to believe of slots under migration from its first moment as a primary on
-     * @param formers the primary before it, and others of its shard that died with a claim. A node that has not heard of such a
-     *     claim could take a config epoch that is not above it, and give way when its owner is back: it forgets that one
-     *     in the same step
+     * @param slots the slots of the shard. The node counts as promoted if it owns any of them, because gossip about the
+     *     latest migrations may not have reached it
+     * @param others the slots of other shards. The node would claim and win any of them that it attributes to its own
+     *     shard, so the agent waits until gossip has corrected that view
+     * @param minOffset the replication offset that the node must reach first; 0 for no wait
+     * @param history identifies the expected data; empty for any data. With an offset, it is the replication id of that
+     *     offset, because a replica that follows another primary can reach the same offset with other writes. Without
+     *     an offset, it is the run ID of the chosen process, which agents of release 0.1 ignore
+     * @param harmlessRun the run ID of the old primary if that process certainly accepts no writes, because it is down,
+     *     fenced or paused. A peer lease granted to that process need not be honored. Empty if the leader waited for
+     *     the lease to expire instead
+     * @param timing how long the new primary may serve before it needs a lease, and how long peer leases last
+     * @param marks the states of migrating slots that the node must have from its first moment as a primary
+     * @param formers the old primary, and other nodes of the shard that died while claiming slots. A node that does not
+     *     know such a claim could take a config epoch that is not higher, and lose its slots when the claimant returns.
+     *     The node therefore forgets that claimant in the same transaction
      */
     record Promote(
             SlotSet slots,
@@ -109,60 +116,68 @@ public sealed interface Order
             formers = List.copyOf(formers);
         }
 
-        /** Whether it was given for that process of the node: a later one may have started with older data. */
+        /**
+         * Returns whether this command applies to the process with that run ID. A later process may have started with
+         * older data.
+         */
         public boolean isFor(String runId) {
             return minOffset > 0 || history.isEmpty() || history.equals(runId);
         }
 
-        /** With no slot under migration, and nothing known of a former primary. */
+        /** Creates a promotion without migrating slots and without information about former primaries. */
         public Promote(SlotSet slots, long minOffset, String harmlessRun, LeaseTiming timing) {
             this(slots, SlotSet.empty(), minOffset, "", harmlessRun, timing, List.of(), List.of());
         }
     }
 
     /**
-     * {@code CLIENT PAUSE … WRITE}. The reply's offset is the replication offset that holds every acknowledged write.
+     * Runs {@code CLIENT PAUSE … WRITE}. The offset in the reply includes every acknowledged write.
      *
-     * @param millis after this time without {@link ResumeWrites} the agent fences the node, since a replica may have been
-     *     promoted; the server's own pause is longer by {@link #OUTLASTS_MILLIS}, so that a node that hangs is killed first
+     * @param millis if no {@link ResumeWrites} arrives within this time, the agent fences the node, because a replica
+     *     may have been promoted. The pause on the server lasts {@link #OUTLASTS_MILLIS} longer, so that a hung node is
+     *     killed before its writes resume
      */
     record PauseWrites(long millis) implements Order {
-        /** How much longer the server pauses by itself. */
+        /** How much longer the pause on the server lasts than the agent's timeout. */
         public static final long OUTLASTS_MILLIS = 1000;
 
-        /** And by how much more where it has the only copy of its shard: it may be busy with a slow read or script. */
+        /**
+         * A further extension for a node that has the only copy of its shard's data, and may just be busy with a slow
+         * read or script.
+         */
         public static final long GRACE_MILLIS = 30_000;
     }
 
     /**
-     * End a pause.
+     * Ends a write pause.
      *
-     * @param onceReplica wait until the node has become a replica, so that paused writes are redirected and not executed
+     * @param onceReplica wait until the node has become a replica, so that the paused writes are redirected instead of
+     *     executed
      */
     record ResumeWrites(boolean onceReplica) implements Order {}
 
-    /** Make the node refuse writes at once: {@code CONFIG SET min-replicas-to-write 255}. */
+    /** Makes the node reject writes at once, with {@code CONFIG SET min-replicas-to-write 255}. */
     record Fence() implements Order {}
 
-    /** Lift a fence: {@code min-replicas-to-write} gets back its former value. */
+    /** Lifts a fence by restoring the previous value of {@code min-replicas-to-write}. */
     record Unfence() implements Order {}
 
     /**
-     * {@code CLUSTER BUMPEPOCH}, so that other nodes believe this one rather than those with a lower config epoch.
-     * Fails, to be tried again, while no node that this one hears has a higher one.
+     * Runs {@code CLUSTER BUMPEPOCH}, so that this node's slot claims win against those with a lower config epoch.
+     * Fails while the node knows no node with a higher epoch, and should then be retried.
      *
-     * @param above the config epoch is to be higher than this
+     * @param above the value that the config epoch must exceed
      */
     record BumpEpoch(long above) implements Order {}
 
     /**
-     * Set how many replicas in time every write needs: {@code min-replicas-to-write}, with {@code min-replicas-max-lag} 1. A
-     * fence stays in force, and gives way to this value when it is lifted.
+     * Sets {@code min-replicas-to-write}, together with {@code min-replicas-max-lag 1}. A fence stays in effect, and
+     * this value applies once the fence is lifted.
      *
      * @param replicas 0 to {@link #MOST}
      */
     record RequireReplicas(int replicas) implements Order {
-        /** More would look like a fence. */
+        /** The maximum, because a higher value could be mistaken for a fence. */
         public static final int MOST = 50;
 
         public RequireReplicas {
@@ -173,31 +188,36 @@ public sealed interface Order
     }
 
     /**
-     * Let the node feed its replicas full copies. A node that has just started holds them back
-     * ({@code repl-diskless-sync-delay} is long) so that an empty one cannot wipe its replicas.
+     * Enables full syncs from the node to its replicas. A node that has just started blocks them with a long
+     * {@code repl-diskless-sync-delay}, so that an empty node cannot wipe its replicas.
      */
     record AllowSync() implements Order {
-        /** Its deadline is so long after the report that it rests on was sent, which tells the agent what process is meant. */
+        /**
+         * The command's deadline, relative to the send time of the report that it is based on. The agent derives from
+         * the deadline which server process is meant.
+         */
         public static final long LASTS_NANOS = 10_000_000_000L;
     }
 
     /**
-     * Kill the node's process, which answers nobody, so that it accepts no writes; done when it is gone. Refused when
-     * another process has taken its place.
+     * Kills an unresponsive server process, so that it cannot accept writes. Succeeds when the process has exited.
+     * Refused if another process has replaced it.
      *
-     * @param runId the process that is meant
+     * @param runId the run ID of the process to kill
      */
     record KillNode(String runId) implements Order {}
 
     /**
-     * Find out whether another node answers this agent; done when it does, failed when it does not. Changes nothing.
+     * Checks whether the agent can reach another node. Succeeds if that node responds, and fails otherwise. Changes
+     * nothing.
      *
-     * @param node the other node
+     * @param node the node to probe
      */
     record Look(Endpoint node) implements Order {}
 
     /**
-     * {@code CLUSTER FORGET} every node that is not one of these. One that owns slots is kept, and the order fails.
+     * Runs {@code CLUSTER FORGET} for every node that is not listed. A node that owns slots is not forgotten, and the
+     * command then fails.
      *
      * @param members the nodes to keep
      */
@@ -208,13 +228,15 @@ public sealed interface Order
     }
 
     /**
-     * Find out whether the node knows others than these; done when it does not, failed with their names when it does. Changes
+     * Checks that the node knows only the listed nodes. If it knows others, the command fails and names them. Changes
      * nothing.
      *
      * @param members the nodes that it may know
      */
     record Survey(List<NodeId> members) implements Order {
-        /** In the figures of the reply: how many of the members the node knows, itself left out. Agents of 0.1 do not tell. */
+        /**
+         * Reply stat: how many of the members the node knows, excluding itself. Agents of release 0.1 do not report it.
+         */
         public static final String KNOWN = "known";
 
         public Survey {
@@ -223,23 +245,25 @@ public sealed interface Order
     }
 
     /**
-     * Guard the node no more, lift its fence, and give it these settings back. No lease for a heartbeat that was sent before
-     * counts from then on.
+     * Stops managing the node: lifts its fence and restores its settings. From then on, the agent ignores leases for
+     * earlier heartbeats.
      *
-     * @param former what the node was set to before Slotkeeper took it over
+     * @param former the settings that the node had before Slotkeeper adopted it
      */
     record Release(NodeConfig former) implements Order {}
 
     /**
-     * {@code CLUSTER RESET SOFT}: the node leaves its cluster and forgets all others; a replica loses its keys, and its files are emptied. Refused by a
-     * primary that owns slots or holds keys.
+     * Runs {@code CLUSTER RESET SOFT}, so that the node leaves the cluster and forgets all other nodes. A replica loses
+     * its keys, and its data files are emptied. Refused by a primary that owns slots or holds keys.
      */
     record Retire() implements Order {}
 
     /**
-     * Give up all slots, own and imported, and keep the keys: for a node that was taken out and comes back with a claim that would win.
+     * Makes the node drop all owned and importing slots, but keep its keys. It is sent to a removed node that comes
+     * back with a slot claim that would win.
      *
-     * @param members refused by a node that knows none of them: it may serve another cluster by now
+     * @param members the nodes of this cluster. A node that knows none of them refuses the command, because it may
+     *     belong to another cluster by now
      */
     record Disclaim(List<NodeId> members) implements Order {
         public Disclaim {
@@ -247,61 +271,69 @@ public sealed interface Order
         }
     }
 
-    /** Probe the node and reply with a fresh report. Also keeps the path warm that a promotion takes. */
+    /** Probes the node and replies with a fresh report. It also keeps the code path of a promotion warm. */
     record Report() implements Order {
-        /** The figure of a reply whose view is from before the order, since the node is blocked or is loading its data. */
+        /**
+         * Reply stat: the node state in the reply predates the command, because the node is blocked or is loading its
+         * data.
+         */
         public static final String OUTDATED = "outdated";
     }
 
     /**
-     * The agent is not wanted: it logs the sentence as an error and stops.
+     * Rejects the agent, which logs the text as an error and stops.
      *
-     * @param code stable reason code
-     * @param text what is wrong, the rule and the remedy
+     * @param code the stable reason code
+     * @param text the problem and its remedy
      */
     record Dismiss(String code, String text) implements Order {}
 
     /**
-     * A fault made on purpose. Refused by agents that were not started with {@code --allow-drills}.
+     * Injects a fault. Refused by agents that were not started with {@code --allow-drills}.
      *
-     * @param fault one whose target is a node
-     * @param runId process of the node that is meant
-     * @param millis how long the node stays stopped; 0 where nothing lasts
-     * @param rehearsal only find out whether it would be done
+     * @param fault a fault whose target is a node
+     * @param runId the run ID of the target process
+     * @param millis how long the node stays stopped; 0 for faults without a duration
+     * @param rehearsal only check whether the fault would be injected
      */
     record Drill(DrillFault fault, String runId, long millis, boolean rehearsal) implements Order {}
 
     /**
-     * Have ACL users and settings as people have declared them, now and in every later process of the node. Only for agents that tell which
-     * declarations they have ({@link NodeCondition#declaredRevision}).
+     * Applies the managed users, settings and functions to the node, now and after every restart. Sent only to agents
+     * that report a {@link NodeCondition#declaredRevision}.
      *
-     * @param declared all that is declared
-     * @param trial somebody declares it just now: when the node refuses what is new, nothing is remembered, and the order fails
+     * @param declared the complete managed configuration
+     * @param trial the operator is making this change right now. If the node rejects the new entry, the agent stores
+     *     nothing and the command fails
      */
     record Declare(Declared declared, boolean trial) implements Order {}
 
     /**
-     * Tell which users and settings the node has that could be declared for all nodes; changes nothing. The text of the reply is a
-     * {@link Belongings}. Only for agents that tell which declarations they have.
+     * Reads the node's users and settings that Slotkeeper could manage on all nodes. Changes nothing. The text of the
+     * reply is a {@link Belongings}. Sent only to agents that report a revision of the managed configuration.
      */
     record Disclose() implements Order {
-        /** In the figures of the reply: the bytes that count against {@code maxmemory}. Agents of 0.2 do not report it. */
+        /** Reply stat: the bytes that count against {@code maxmemory}. Agents of release 0.2 do not report it. */
         public static final String USED_MEMORY = "usedMemory";
 
-        /** In the figures of the reply: 1 if the node answered {@code ACL LIST}, 0 if it refused. Agents of 0.2 do not report it. */
+        /**
+         * Reply stat: 1 if the node answered {@code ACL LIST}, and 0 if it refused. Agents of release 0.2 do not report
+         * it.
+         */
         public static final String USERS_LISTED = "usersListed";
     }
 
     /**
-     * Checks whether the server would accept an ACL user; changes nothing. Only for agents that report {@link Disclose#USERS_LISTED}.
+     * Checks whether the server would accept an ACL user. Changes nothing. Sent only to agents that report
+     * {@link Disclose#USERS_LISTED}.
      *
-     * @param rules as in {@link Declared}
+     * @param rules the ACL rules, as in {@link Declared}
      */
     record CheckUser(String user, String rules) implements Order {
-        /** In the figures of a failed reply: the agent logs in with this user. */
+        /** Stat of a failed reply: the agent itself logs in as this user. */
         public static final String AGENT_USER = "agentUser";
 
-        /** Without the rules, which contain password hashes. */
+        /** Omits the rules, which contain password hashes. */
         @Override
         public String toString() {
             return "CheckUser[user=" + user + "]";
@@ -309,8 +341,9 @@ public sealed interface Order
     }
 
     /**
-     * {@code SCRIPT KILL} and {@code FUNCTION KILL}, on a replica only: its scripts cannot have written anything. Done if a script was stopped. The
-     * server reads the commands only once the script has exceeded {@code busy-reply-threshold}.
+     * Runs {@code SCRIPT KILL} and {@code FUNCTION KILL}. It is allowed only on a replica, whose scripts cannot have
+     * written anything. Succeeds if a script was stopped. The server reads these commands only after the script has
+     * exceeded {@code busy-reply-threshold}.
      */
     record StopScript() implements Order {}
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The kinds of orders. The names are part of the agent protocol. */
+/** The types of agent commands. The names are part of the agent protocol. */
 public enum OrderType {
     CONFIGURE(Order.Configure.class),
     MEET(Order.Meet.class),

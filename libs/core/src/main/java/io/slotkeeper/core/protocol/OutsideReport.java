@@ -5,10 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The {@link Heartbeat} section with the address at which clients outside reach the node.
+ * The {@link Heartbeat} section with the node's external address (the agent's {@code --outside} flag), which clients
+ * outside the cluster's network use.
  *
- * @param agent stable name of the agent
- * @param address absent when that is the node's own address
+ * @param agent the stable name of the agent
+ * @param address the external address; absent if the node has only its own address
  */
 public record OutsideReport(String agent, Optional<Address> address) {
     private static final int FORMAT = 1;
@@ -25,9 +26,9 @@ public record OutsideReport(String agent, Optional<Address> address) {
     /**
      * Decodes a report.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no report of this format
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid report in this format
      */
     public static OutsideReport decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "report of an outside address", OutsideReport.class);
+        return WireFormat.decode(bytes, FORMAT, "external address report", OutsideReport.class);
     }
 }

@@ -5,18 +5,23 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who answers at a node's address: somebody else may have got it. */
+/** The identity of the server that responds at a node's address. Another server may have taken over that address. */
 public enum Presence {
-    /** The node itself. */
+    /** The expected node responds. */
     ITSELF(0),
-    /** A server that does not say who it is: it wants a password or a certificate first, or is loading. */
+    /**
+     * A server responds, but does not reveal its id: it requires a password or a certificate, or is loading its data.
+     */
     SOMEBODY(1),
-    /** Certainly not the node. */
+    /** The server that responds is certainly not the expected node. */
     ANOTHER(2),
-    /** Nobody answers in time. */
+    /** No server responds in time. */
     NOBODY(3);
 
-    /** How an agent tells it in the figures of its reply to {@link Order.Look}; agents of 0.1 do not. */
+    /**
+     * The name of the stat that carries this value in the reply to {@link Order.Look}. Agents of release 0.1 do not
+     * report it.
+     */
     public static final String FIGURE = "presence";
 
     private static final String REDIS_ANSWERS = "+-$:*";
@@ -27,12 +32,12 @@ public enum Presence {
         this.number = number;
     }
 
-    /** As it is told in the figures of a reply. */
+    /** Returns the number that stands for this value in the stats of a reply. */
     public long number() {
         return number;
     }
 
-    /** As an agent has told it; absent when it did not. */
+    /** Reads the value from the stats of a reply; absent if the agent did not report it. */
     public static Optional<Presence> told(Map<String, Long> figures) {
         Long told = figures.get(FIGURE);
         return Arrays.stream(values())
@@ -40,12 +45,14 @@ public enum Presence {
                 .findFirst();
     }
 
-    /** What it means that a server names itself. */
+    /** Classifies a server by the node id that it returned. */
     public static Presence of(NodeId expected, String named) {
         return expected.hex().equals(named) ? ITSELF : ANOTHER;
     }
 
-    /** What an error in answer to {@code CLUSTER MYID}, or something that Redis would never say, means. */
+    /**
+     * Classifies a server by its error reply to {@code CLUSTER MYID}, or by a reply that is not in the Redis protocol.
+     */
     public static Presence ofRefusal(String answer) {
         boolean otherService = !answer.isEmpty() && REDIS_ANSWERS.indexOf(answer.charAt(0)) < 0;
         return otherService || answer.contains("cluster support disabled") ? ANOTHER : SOMEBODY;

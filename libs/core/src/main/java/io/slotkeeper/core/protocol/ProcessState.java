@@ -1,19 +1,25 @@
 package io.slotkeeper.core.protocol;
 
-/** What an agent knows of the server process beside it. The names are part of the agent protocol. */
+/** The state of a server process, as its agent observes it. The names are part of the agent protocol. */
 public enum ProcessState {
-    /** The agent has not reached it yet, and cannot tell why. */
+    /** The agent has not reached the process yet, and does not know why. */
     UNKNOWN,
-    /** It answers. */
+    /** The process responds. */
     UP,
-    /** It answers, but is still loading its data set. */
+    /** The process responds, but is still loading its data set. */
     LOADING,
-    /** Its address refuses connections, or is held by a process that the kernel is removing: none accepts writes there. */
+    /**
+     * The process is down: its address refuses connections, or the kernel is still tearing the process down. No writes
+     * are accepted at that address.
+     */
     GONE,
-    /** It is connected or connectable, but does not answer; nobody can see what it does. */
+    /** The process accepts connections but does not respond, and the agent cannot see what it is doing. */
     SILENT,
-    /** It does not answer but is at work, as with a long script, or sleeps of its own accord. */
+    /** The process does not respond, but is working, for example on a long script, or is sleeping deliberately. */
     BUSY,
-    /** It does not answer, and it is stopped or stuck in the operating system, or has not answered for very long. */
+    /**
+     * The process does not respond. It is stopped, is stuck in the kernel, or has been unresponsive for a very long
+     * time.
+     */
     HUNG
 }

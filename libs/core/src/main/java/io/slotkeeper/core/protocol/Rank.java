@@ -1,38 +1,41 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * Whose orders an agent obeys: those of the highest rank that it has seen. Terms and epochs count within one group of coordinators, so a
- * group that takes over nodes which have obeyed another one begins an era. Its number, greater than all before, stands above the
- * term, or the epoch, in what agents are sent:
+ * Builds the fencing tokens in commands and leases. An agent accepts only the highest token that it has seen.
+ *
+ * <p>Terms and epochs are comparable only within one coordinator group. A group that takes over nodes from another
+ * group therefore starts a new generation, whose number is greater than all earlier ones. The generation forms the high
+ * bits of the token, and the term or epoch forms the low bits:
  *
  * <pre>
- * rank = era * 2^30 + count        era 0: a group that has taken nothing over, and all of the first release
+ * token = generation * 2^30 + counter
  * </pre>
  *
- * <p>Agents of every release compare these numbers and need not know what they consist of.
+ * <p>The generation is 0 for a group that has never taken nodes over, and always in release 0.1.0. Agents of every
+ * release compare tokens as plain numbers, and need not know their structure.
  */
 public final class Rank {
     private static final int COUNT_BITS = 30;
 
     private Rank() {}
 
-    /** The rank of a term or epoch that a group counts for itself. */
+    /** Returns the token for a term or an epoch of a generation. */
     public static long of(long era, long count) {
         return (era << COUNT_BITS) + count;
     }
 
-    /** The era of a rank. */
+    /** Returns the generation of a token. */
     public static long era(long rank) {
         return rank >> COUNT_BITS;
     }
 
-    /** What the group counts. */
+    /** Returns the term or the epoch of a token. */
     public static long count(long rank) {
         return rank & (1L << COUNT_BITS) - 1;
     }
 
-    /** As people read it: {@code 4}, or {@code 4 (era 1766237569)}. */
+    /** Formats a token for messages: {@code 4}, or {@code 4 (generation 1766237569)}. */
     public static String text(long rank) {
-        return era(rank) == 0 ? Long.toString(rank) : count(rank) + " (era " + era(rank) + ")";
+        return era(rank) == 0 ? Long.toString(rank) : count(rank) + " (generation " + era(rank) + ")";
     }
 }

@@ -3,20 +3,23 @@ package io.slotkeeper.core.protocol;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Optional;
 
-/** Reads the reports that one agent sends over one connection, whole and {@link BriefReport brief} ones. For one thread. */
+/**
+ * Reads the full and {@link BriefReport brief} node reports that one agent sends over one connection. Not thread-safe.
+ */
 public final class ReportReader {
     private Optional<AgentReport> lastWhole = Optional.empty();
 
     /**
-     * The next report.
+     * Reads the next report.
      *
-     * @throws MalformedEncodingException if the bytes are none, or refer to one that could not be read
+     * @throws MalformedEncodingException if the bytes are not a valid report, or depend on a full report that could not
+     *     be read
      */
     public AgentReport read(byte[] message) {
         if (message.length > 0 && Byte.toUnsignedInt(message[0]) == BriefReport.FORMAT) {
             return BriefReport.decode(message)
                     .after(lastWhole.orElseThrow(
-                            () -> new MalformedEncodingException("a brief report follows no whole one")));
+                            () -> new MalformedEncodingException("received a brief report without a preceding full report")));
         }
         lastWhole = Optional.empty();
         AgentReport report = AgentReport.decode(message);

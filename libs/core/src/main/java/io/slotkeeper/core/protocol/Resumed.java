@@ -1,18 +1,18 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * Where the data ended that a primary's process read from disk when it started. Replicas that were further have writes that it lost. It holds
- * until the process copies other data.
+ * The end of the data that a primary loaded from disk at startup. A replica that is past this point has writes that the
+ * primary has lost. The value applies until a full sync replaces the data.
  *
- * @param replicationId id of the history that the data is of ({@code master_replid2}); empty when nobody knows: the process was a
- *     replica before, read nothing, or is a Redis before 7.0
- * @param offset of the first byte that is missing ({@code second_repl_offset})
+ * @param replicationId the replication id of the loaded data ({@code master_replid2}). It is empty if unknown: the
+ *     process was a replica before, loaded nothing, or is older than Redis 7.0
+ * @param offset the offset of the first missing byte ({@code second_repl_offset})
  */
 public record Resumed(String replicationId, long offset) {
-    /** Nobody knows. */
+    /** The value when the end of the loaded data is unknown. */
     public static final Resumed UNKNOWN = new Resumed("", -1);
 
-    /** Whether this data is of the same history as the other and goes further. */
+    /** Returns whether this data has the same replication id as the other data, and a higher offset. */
     public boolean isAheadOf(Resumed other) {
         return !replicationId.isEmpty() && replicationId.equals(other.replicationId) && offset > other.offset;
     }

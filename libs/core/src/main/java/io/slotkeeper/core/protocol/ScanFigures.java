@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What an agent found in some slots.
+ * The result of scanning the keys of some slots.
  *
- * @param keys how many keys
- * @param bytes memory that they take
- * @param bigSlots slots with a big key
- * @param biggestBytes memory of the largest key
+ * @param keys the number of keys
+ * @param bytes the memory usage of the keys
+ * @param bigSlots the slots that hold a big key
+ * @param biggestBytes the memory usage of the largest key
  */
 public record ScanFigures(long keys, long bytes, SlotSet bigSlots, long biggestBytes) {
     private static final String BIG = "big ";
 
-    /** As they stand in a {@link CommandReply}. */
+    /** Returns these values as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
         Map<String, Long> figures = new TreeMap<>();
         figures.put("keys", keys);
@@ -26,7 +26,7 @@ public record ScanFigures(long keys, long bytes, SlotSet bigSlots, long biggestB
         return figures;
     }
 
-    /** Reads what {@link #toMap} wrote. */
+    /** Reads the output of {@link #toMap}. */
     public static ScanFigures of(Map<String, Long> figures) {
         SlotSet big = SlotSet.of(figures.keySet().stream()
                 .filter(name -> name.startsWith(BIG))

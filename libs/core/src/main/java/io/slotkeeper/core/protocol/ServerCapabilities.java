@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The capabilities of a server process, as its agent has determined them.
  *
- * @param names of {@link Capability} constants, which may include those of a later release
+ * @param names the names of {@link Capability} constants, which may include those of a later release
  */
 public record ServerCapabilities(List<String> names) {
     private static final int FORMAT = 1;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * The product and version of a server.
  *
- * @param valkey Valkey, not Redis
+ * @param valkey true for Valkey, false for Redis
  */
 public record ServerRelease(boolean valkey, int major, int minor, int patch) {
     private static final Pattern TEXT = Pattern.compile("(Redis|Valkey) ([0-9]{1,5})\\.([0-9]{1,5})\\.([0-9]{1,5}).*");
@@ -25,7 +25,10 @@ public record ServerRelease(boolean valkey, int major, int minor, int patch) {
                 Integer.parseInt(parts.group(4))));
     }
 
-    /** Infers the release from {@code redis_version} alone, which takes Redis 7.2.4 for Valkey. Any other text gives version 0.0.0. */
+    /**
+     * Infers the release from {@code redis_version} alone, so Redis 7.2.4 is treated as Valkey. Text that is not a
+     * version gives 0.0.0.
+     */
     public static ServerRelease ofRedisVersion(String version) {
         return parse((version.equals(NodeView.VERSION_OF_VALKEY) ? "Valkey " : "Redis ") + version)
                 .orElseGet(() -> new ServerRelease(false, 0, 0, 0));
@@ -37,8 +40,8 @@ public record ServerRelease(boolean valkey, int major, int minor, int patch) {
     }
 
     /**
-     * Whether a replica of that release may be unable to load a full sync from this one. The RDB format can change with each minor version. Valkey
-     * reads the formats of Redis up to 7.2.
+     * Returns whether a replica of that release may be unable to load a full sync from this release. The RDB format can
+     * change with each minor version. Valkey reads the formats of Redis up to 7.2.
      */
     public boolean isTooNewFor(ServerRelease replica) {
         if (valkey == replica.valkey) {

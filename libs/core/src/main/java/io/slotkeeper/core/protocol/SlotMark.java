@@ -5,22 +5,25 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.Objects;
 
 /**
- * What a node is to believe about some slots: one {@code CLUSTER SETSLOT} for each.
+ * The state to set for some slots on a node, with one {@code CLUSTER SETSLOT} for each slot.
  *
- * @param kind what to set
- * @param slots of which slots
- * @param node the other node of a migration, or the owner
+ * @param kind the state to set
+ * @param slots the affected slots
+ * @param node the other node of the migration, or the owner
  */
 public record SlotMark(Kind kind, SlotSet slots, NodeId node) {
-    /** The forms of {@code CLUSTER SETSLOT}. The names are part of the agent protocol. */
+    /** The subcommands of {@code CLUSTER SETSLOT}. The names are part of the agent protocol. */
     public enum Kind {
-        /** The node takes the slots in from {@code node}, which owns them. */
+        /** The node imports the slots from {@code node}, which owns them. */
         IMPORTING,
-        /** The node, their owner, gives the slots to {@code node}. */
+        /** The node owns the slots and migrates them to {@code node}. */
         MIGRATING,
-        /** The slots belong to {@code node}. A replica waits until it has heard of it: it cannot be told. */
+        /**
+         * The slots belong to {@code node}. A replica does not accept this command, so its agent waits until gossip has
+         * delivered the change.
+         */
         NODE,
-        /** The slots are not on their way; {@code node} owns them. */
+        /** The slots are not migrating, and {@code node} owns them. */
         STABLE
     }
 

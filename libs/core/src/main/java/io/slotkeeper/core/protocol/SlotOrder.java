@@ -6,59 +6,67 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Orders about slots: who owns them, and where their keys are. */
+/** The agent commands that change slot owners or move keys. */
 public sealed interface SlotOrder extends Order {
     /**
-     * Make the node, a primary without data, the owner of slots that nobody owns.
+     * Assigns unowned slots to the node, which is an empty primary.
      *
-     * @param slots what it is to own
-     * @param configEpoch config epoch to set first while the node still has none, 1 or more and unique, so that no
-     *     two nodes have to settle a collision
+     * @param slots the slots to assign
+     * @param configEpoch the config epoch to set first, if the node has none yet. It is 1 or more and unique, so that
+     *     no two nodes have to resolve an epoch collision
      */
     record AssignSlots(SlotSet slots, long configEpoch) implements SlotOrder {}
 
     /**
-     * Become the owner of slots whose shard is lost, without their keys, with a config epoch above all others so that
-     * every other node believes it. On a primary only.
+     * Makes the node, a primary, the owner of the slots of a lost shard, without their keys. The node takes a config
+     * epoch above all others, so that every node accepts its claim.
      *
-     * @param slots what it is to own
+     * @param slots the slots to claim
      */
     record TakeSlots(SlotSet slots) implements SlotOrder {}
 
     /**
-     * {@code CLUSTER DELSLOTS} of those that the node claims: they are nobody's to it until it hears of their owner. Their keys stay.
+     * Runs {@code CLUSTER DELSLOTS} for those of the slots that the node claims. The node treats them as unassigned
+     * until gossip names their owner. The keys are kept.
      *
-     * @param slots of another node
+     * @param slots slots that belong to another node
      */
     record DisownSlots(SlotSet slots) implements SlotOrder {}
 
     /**
-     * Count the keys of slots, whoever owns them, also those that the server hides. The reply's offset, and its figure {@link #KEYS}, is their number. {@link #ATOMIC} says
-     * whether the server offers {@link MigrateSlots}, a {@link HistoryFork} where its data comes from. Changes nothing.
+     * Counts the keys in slots, regardless of their owner, including keys that the server hides. Changes nothing.
      *
-     * @param slots none to get the other figures only, and the node's {@link MigrationTraits}. They must not be marked meanwhile: the mark can be lost
+     * <p>The reply carries the count as its offset and as the stat {@link #KEYS}. {@link #ATOMIC} shows whether the
+     * server supports {@link MigrateSlots}, and a {@link HistoryFork} gives the origin of its data.
+     *
+     * @param slots the slots to count. With an empty set, the reply has only the other stats and the node's
+     *     {@link MigrationTraits}. The slots must not be put into the IMPORTING or MIGRATING state during the command,
+     *     because that state can be lost
      */
     record CountKeys(SlotSet slots) implements SlotOrder {
-        /** Name of the figure. */
+        /** Reply stat: the number of keys. */
         public static final String KEYS = "keys";
-        /** Name of another: 1 if the server can move whole slots by itself, else 0. */
+        /** Reply stat: 1 if the server supports atomic slot migration, otherwise 0. */
         public static final String ATOMIC = "atomic";
-        /** Name of another: bytes that the node can take in before it evicts keys or refuses writes; missing when it has no limit. */
+        /**
+         * Reply stat: the bytes that the node can store before it evicts keys or rejects writes. Missing if the node
+         * has no memory limit.
+         */
         public static final String MEMORY_LEFT = "memoryLeft";
     }
 
     /**
-     * Take the marks of slots on their way from the node: {@code CLUSTER SETSLOT … STABLE}. A slot that the node does not own
-     * but holds keys of stays open, since its keys would read as missing; the order fails then.
+     * Clears the IMPORTING or MIGRATING state of slots with {@code CLUSTER SETSLOT … STABLE}. A slot stays open if the
+     * node holds keys of it without owning it, because those keys would appear to be missing. The command then fails.
      *
-     * @param slots at least one
+     * @param slots at least one slot
      */
     record CloseSlots(SlotSet slots) implements SlotOrder {}
 
     /**
-     * {@code CLUSTER SETSLOT}, all of it in one pipeline. Done when the node has accepted all of it.
+     * Runs {@code CLUSTER SETSLOT} for all slots in one pipeline. Succeeds when the node has accepted every command.
      *
-     * @param marks what the node is to believe
+     * @param marks the slot states to set
      */
     record SetSlots(List<SlotMark> marks) implements SlotOrder {
         public SetSlots {
@@ -67,35 +75,36 @@ public sealed interface SlotOrder extends Order {
     }
 
     /**
-     * Move keys of slots that are marked as migrating to the node that takes them in. The reply's {@link MoveFigures} say
-     * how far it came; the order is repeated until no key is left.
+     * Moves the keys of MIGRATING slots to the node that imports them. The {@link MoveFigures} in the reply report the
+     * progress, and the leader repeats the command until no key remains.
      *
-     * @param slots whose keys
-     * @param target the primary that takes them in
-     * @param limits when to answer, and how gently to move
+     * @param slots the slots whose keys are moved
+     * @param target the primary that imports the slots
+     * @param limits when to reply, and how long the node may be blocked
      */
     record MoveKeys(SlotSet slots, Endpoint target, MoveLimits limits) implements SlotOrder {}
 
     /**
-     * Copy keys of slots that the node owns to a node that imports them, while clients go on reading and writing them here.
-     * What changes meanwhile is copied again. The reply's {@link MoveFigures} say how far the copy is since its beginning.
+     * Copies the keys of the node's slots to a node that imports them, while clients keep reading and writing them on
+     * the source. Keys that change during the copy are copied again. The {@link MoveFigures} in the reply report the
+     * total progress of the copy.
      *
-     * @param slots whose keys
-     * @param target the primary that takes the copies in; it holds no others of these slots when the copy begins
-     * @param step what to do next
-     * @param replicas how many replicas of the target must have received the copies before they count as complete
-     * @param limits when to answer, and how many keys to copy before that
+     * @param slots the slots whose keys are copied
+     * @param target the primary that receives the copies. It holds no other keys of these slots when the copy starts
+     * @param step the next step
+     * @param replicas how many replicas of the target must receive the keys before the copy counts as complete
+     * @param limits when to reply, and how many keys to copy until then
      */
     record CopySlots(SlotSet slots, Endpoint target, CopyStep step, int replicas, MoveLimits limits)
             implements SlotOrder {
         /**
-         * For so long after the time that {@link CopyStep#FINISH} may take writes wait for a {@link SwitchSlots}; then the agent
-         * fences the node, since the target may own the slots. The server's own pause is longer by
-         * {@link Order.PauseWrites#OUTLASTS_MILLIS}.
+         * How long writes stay paused for a {@link SwitchSlots}, beyond the time allowed for {@link CopyStep#FINISH}.
+         * After that the agent fences the node, because the target may already own the slots. The pause on the server
+         * lasts {@link Order.PauseWrites#OUTLASTS_MILLIS} longer.
          */
         public static final long PAUSE_MILLIS = 1500;
 
-        /** The same with less time, if that is less. */
+        /** Returns a copy whose time limit is at most that long. */
         public CopySlots within(long millis) {
             MoveLimits shorter = new MoveLimits(
                     limits.maxKeys(),
@@ -107,54 +116,60 @@ public sealed interface SlotOrder extends Order {
     }
 
     /**
-     * Make another primary, which holds copies of all their keys, the owner of slots that are the node's; at both in one step
-     * each, so that no client sees a key missing or an old value. Then let paused writes go on: they are redirected.
+     * Performs the cutover: transfers the node's slots to another primary, which holds copies of all their keys. Each
+     * of the two nodes changes in one atomic step, so that no client sees a missing key or a stale value. Paused writes
+     * then resume, and are redirected.
      *
-     * @param slots at least one
-     * @param target their owner according to the log
-     * @param alone the target does not answer: only the node is told, so that its writes to other slots can go on
+     * @param slots at least one slot
+     * @param target the owner of the slots according to the log
+     * @param alone the target does not respond, so only the source is changed. That lets writes to its other slots
+     *     resume
      */
     record SwitchSlots(SlotSet slots, Endpoint target, boolean alone) implements SlotOrder {}
 
     /**
-     * Have the node move whole slots by itself, with all their keys: atomic slot migration. When they have arrived the target takes
-     * them. The reply's {@link MoveFigures} name the keys, and say whether any is left. The order is repeated until none is.
+     * Starts an atomic slot migration, in which the server itself moves whole slots with all their keys. The target
+     * claims the slots when the keys have arrived. The {@link MoveFigures} in the reply report the number of keys and
+     * whether any remain, and the leader repeats the command until none remain.
      *
-     * <p>It goes to the source, and from then on to the target if the source says so: {@link #BY_TARGET}. A target that does not hear the
-     * order again within a second gives up.
+     * <p>The leader sends the command to the source first. If the source replies with {@link #BY_TARGET}, later
+     * commands go to the target. A target cancels the migration if the command is not repeated within a second.
      *
-     * @param slots at least one
-     * @param target the primary that takes them
-     * @param maxMillis how long to wait for the end before the answer
+     * @param slots at least one slot
+     * @param target the primary that receives the slots
+     * @param maxMillis how long to wait for completion before replying
      */
     record MigrateSlots(SlotSet slots, Endpoint target, long maxMillis) implements SlotOrder {
-        /** Name of the figure: 1 if servers of this kind take slots, and do not give them. */
+        /** Reply stat: 1 if the target drives the migration on this kind of server, instead of the source. */
         public static final String BY_TARGET = "byTarget";
     }
 
     /**
-     * End what {@link MigrateSlots} has begun. The target takes the slots no more once it has done this; the source gives them no more, but
-     * cannot say what became of those that it has given already. A replica ends nothing, and says what it has heard.
+     * Ends a migration that {@link MigrateSlots} started. After this command, a target no longer claims the slots. A
+     * source stops sending them, but cannot know what happened to slots that it has already sent. A replica changes
+     * nothing, and only reports its view.
      *
-     * @param slots the same ones
-     * @param source the primary that was to give them
-     * @param target the primary that was to take them
-     * @param refused the target has done this already: the source lets writes go on that wait for it
+     * @param slots the slots of the migration
+     * @param source the source primary
+     * @param target the target primary
+     * @param refused the target has already run this command, so the source resumes the writes that wait for the target
      */
     record SettleSlots(SlotSet slots, NodeId source, NodeId target, boolean refused) implements SlotOrder {
-        /** Name of the figure: 1 if the target owns the slots, by what the node knows, else 0. */
+        /** Reply stat: 1 if the target owns the slots in this node's view, otherwise 0. */
         public static final String TAKEN = "taken";
     }
 
     /**
-     * Send a primary those keys of slots that it has lost, from the copies that the node still holds. What the primary has stays as it is,
-     * and what its clients have deleted stays deleted as long as its data holds all copies. The reply's {@link MoveFigures} say whether any
-     * slot is left to look at; the order is repeated until none is.
+     * Restores keys that the owner of the slots has lost, from the leftover keys on this node. Existing keys on the
+     * owner are not overwritten. Keys that clients have deleted there stay deleted, provided that the owner's data
+     * includes the complete copy. The {@link MoveFigures} in the reply report whether any slots remain to be checked,
+     * and the leader repeats the command until none remain.
      *
-     * @param slots none of them the node's own
-     * @param owner their owner
-     * @param maxMillis how long to go on before the answer
-     * @param copied where the target's history was when it had all copies; empty when the leader does not know: then the agent may
+     * @param slots slots that this node does not own
+     * @param owner the owner of the slots
+     * @param maxMillis how long to work before replying
+     * @param copied the target's replication position at the moment when it had all keys; empty if the leader does not
+     *     know it, in which case the agent may know it
      */
     record RestoreKeys(
             SlotSet slots,
@@ -163,21 +178,22 @@ public sealed interface SlotOrder extends Order {
             @Addition Optional<HistoryPoint> copied) implements SlotOrder {}
 
     /**
-     * Delete copies: all keys of slots that the node does not own. Refused by the owner. The reply's {@link MoveFigures} say
-     * whether any is left; the order is repeated until none is.
+     * Deletes leftover keys: all keys in slots that the node does not own. The owner refuses this command. The
+     * {@link MoveFigures} in the reply report whether any keys remain, and the leader repeats the command until none
+     * remain.
      *
-     * @param slots at least one
-     * @param owner the primary that owns them
-     * @param maxMillis how long to go on before the answer
+     * @param slots at least one slot
+     * @param owner the primary that owns the slots
+     * @param maxMillis how long to work before replying
      */
     record PurgeSlots(SlotSet slots, NodeId owner, long maxMillis) implements SlotOrder {}
 
     /**
-     * Count the keys of slots, and find those that take more memory than others may. Changes nothing; a replica of the owner
-     * can do it too. The reply's {@link ScanFigures} say what was found.
+     * Counts the keys in slots and finds big keys. Changes nothing, and can also run on a replica of the owner. The
+     * reply contains {@link ScanFigures}.
      *
-     * @param slots which slots
-     * @param bigKeyBytes a key that takes more memory than this is big
+     * @param slots the slots to scan
+     * @param bigKeyBytes the memory usage above which a key is big
      */
     record ScanSlots(SlotSet slots, long bigKeyBytes) implements SlotOrder {}
 }

@@ -1,16 +1,17 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * Whether a node serves full syncs, and why not. The node itself stores this state, as its {@code repl-diskless-sync-delay}, so that the state
- * outlives an agent and protects the replicas while no agent runs. Only this class knows the values; they are part of the agent protocol.
+ * Whether a node serves full syncs, and if not, why. The node itself stores this state in its
+ * {@code repl-diskless-sync-delay}, so the state survives an agent restart and protects the replicas while no agent
+ * runs. Only this class knows the values, which are part of the agent protocol.
  *
  * <pre>
  * state       event                                                    next state
  * any         the process starts with the boot guard                   UNVERIFIED
  * UNVERIFIED  the node is promoted                                     ELECTED
  * UNVERIFIED  a replica that is in sync is asked for an RDB            OPEN
- * UNVERIFIED, the leader has compared the primary with its replicas    OPEN
- * ELECTED
+ * UNVERIFIED  the leader has compared the primary with its replicas    OPEN
+ * ELECTED     the leader has compared the primary with its replicas    OPEN
  * OPEN        the primary is fenced                                    FENCED
  * FENCED      the fence is lifted                                      OPEN
  * </pre>
@@ -20,7 +21,7 @@ public enum SyncGuard {
     OPEN(0),
     /** The process runs on data from its own disk, which may be old or empty. */
     UNVERIFIED(999_999_999),
-    /** The node was promoted, so its data counts by election; the leader has yet to compare it with the other nodes. */
+    /** The node was promoted, so its data is authoritative. The leader has not compared it with the other nodes yet. */
     ELECTED(999_999_998),
     /** The primary is fenced. It may have been replaced, and must not overwrite its successor. */
     FENCED(999_999_997);
@@ -28,7 +29,10 @@ public enum SyncGuard {
     /** The setting that stores the state. */
     public static final String SETTING = "repl-diskless-sync-delay";
 
-    /** A longer delay is not meant to collect replicas, so it counts as a guard whoever set it. */
+    /**
+     * A delay of this length is too long to be meant for batching replicas, so it counts as a guard, regardless of who
+     * set it.
+     */
     private static final long SHORTEST_GUARD_SECONDS = 600;
 
     private final int delaySeconds;

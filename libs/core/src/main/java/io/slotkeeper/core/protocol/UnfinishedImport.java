@@ -1,10 +1,10 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * A {@code slotkeeper import} that has not cut over. The command keeps a marker key in the cluster and rewrites it every second. The agent of the
- * primary that holds the key reports it.
+ * A {@code slotkeeper import} that has not reached its cutover. The import keeps a marker key in the cluster and
+ * rewrites it every second. The agent of the primary that holds the key reports it.
  *
- * @param source address of the source; empty if the marker names none
+ * @param source the address of the source; empty if the marker does not name one
  * @param running whether the marker has changed recently
  */
 public record UnfinishedImport(String source, boolean running) {

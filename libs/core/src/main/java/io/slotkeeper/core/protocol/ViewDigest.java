@@ -7,8 +7,9 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * A 64-bit digest of who owns which slots, the same for the same ownership whatever the order: the sum over all owners of
- * the FNV-1a hash of {@code "<node id> <ranges>"}. Two views with the same digest agree.
+ * Computes a 64-bit digest of the slot owners, for comparing the views of nodes. The digest is the sum of the FNV-1a
+ * hashes of {@code "<node id> <ranges>"} over all owners, so it does not depend on their order. Two views with the same
+ * digest are treated as equal.
  */
 public final class ViewDigest {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -16,7 +17,7 @@ public final class ViewDigest {
 
     private ViewDigest() {}
 
-    /** Digest of an ownership; nodes without slots do not count. */
+    /** Returns the digest of a slot assignment. Nodes without slots are ignored. */
     public static long of(Map<NodeId, SlotSet> ownership) {
         long digest = 0;
         for (Map.Entry<NodeId, SlotSet> owner : ownership.entrySet()) {
@@ -27,7 +28,7 @@ public final class ViewDigest {
         return digest;
     }
 
-    /** Digest of a set of nodes; 0 for none. */
+    /** Returns the digest of a set of nodes; 0 for the empty set. */
     public static long ofNodes(Collection<NodeId> nodes) {
         return nodes.stream().mapToLong(node -> fnv1a(node.hex())).sum();
     }

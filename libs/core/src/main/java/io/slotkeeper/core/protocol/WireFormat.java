@@ -5,18 +5,18 @@ import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 
-/** The leading format byte of every message between agents and coordinators. */
+/** Writes and checks the format byte that starts every message between agents and coordinators. */
 final class WireFormat {
     private WireFormat() {}
 
-    /** A message: the format, and the components of a record. */
+    /** Encodes a message as the format byte, followed by the components of the record. */
     static byte[] encode(int format, Record message) {
         BinaryOutput out = new BinaryOutput().putByte(format);
         FieldCodec.write(out, message);
         return out.toByteArray();
     }
 
-    /** Reads what {@link #encode} wrote. */
+    /** Decodes a message that {@link #encode} wrote. */
     static <T extends Record> T decode(byte[] bytes, int format, String what, Class<T> type) {
         return open(bytes, format, what).getWhole(in -> FieldCodec.read(in, type));
     }
@@ -25,8 +25,7 @@ final class WireFormat {
         BinaryInput in = new BinaryInput(bytes);
         int actual = in.getByte();
         if (actual != format) {
-            throw new MalformedEncodingException(what + " has format " + actual + ", this release reads " + format
-                    + "; run agents and coordinators of neighbouring releases");
+            throw new MalformedEncodingException(what + " has format " + actual + ", but this release reads format " + format + "; agents and coordinators must be at most one release apart");
         }
         return in;
     }

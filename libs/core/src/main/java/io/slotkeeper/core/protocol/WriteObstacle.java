@@ -1,38 +1,40 @@
 package io.slotkeeper.core.protocol;
 
-/** Why a server that lives and answers takes no writes, or no clients. The names are part of the agent protocol. */
+/** The reason why a running, responsive server rejects writes or clients. The names are part of the agent protocol. */
 public enum WriteObstacle {
-    /** {@code MISCONF}: the last dump could not be written, and {@code stop-writes-on-bgsave-error} is on. */
+    /** {@code MISCONF}: the last RDB save failed, and {@code stop-writes-on-bgsave-error} is on. */
     DUMP_FAILS(
-            "it cannot save its data: its disk is full, read-only or failing, or there is no memory for it",
-            "make room on its disk",
+            "it cannot save its RDB, because its disk is full, read-only or failing, or it is out of memory",
+            "free space on its disk",
             true),
-    /** {@code MISCONF}: the append-only file cannot be written. */
+    /** {@code MISCONF}: the AOF cannot be written. */
     LOG_FAILS(
-            "it cannot write its append-only file: its disk is full, read-only or failing",
-            "make room on its disk",
+            "it cannot write its AOF, because its disk is full, read-only or failing",
+            "free space on its disk",
             true),
-    /** New connections are refused. */
+    /** The server has reached {@code maxclients}, and refuses new connections. */
     CLIENTS_FULL(
-            "it has as many connections as its maxclients allows, and refuses more",
-            "end some, or raise it with CONFIG SET maxclients",
+            "it has reached its maxclients limit and refuses new connections",
+            "close some connections, or raise the limit with CONFIG SET maxclients",
             true),
-    /** {@code OOM}: {@code maxmemory} is reached, and nothing can be evicted. A replica holds as much. */
+    /**
+     * {@code OOM}: {@code maxmemory} is reached, and no key can be evicted. A replica holds the same amount of data.
+     */
     MEMORY_FULL(
-            "its data has reached its maxmemory",
-            "raise it with CONFIG SET maxmemory, delete keys, or give the shard fewer slots with `slotkeeper add-shard`",
+            "it has reached its maxmemory limit",
+            "raise the limit with CONFIG SET maxmemory, delete keys, or spread the slots over more shards with `slotkeeper add-shard`",
             false),
-    /** {@code DENIED}: only connections over loopback are accepted. */
+    /** {@code DENIED}: the server accepts only loopback connections. */
     PROTECTED_MODE(
             "it runs in protected mode and accepts only local connections",
-            "set a password for the default user, or CONFIG SET protected-mode no",
+            "set a password for the default user, or run CONFIG SET protected-mode no",
             true),
     /** Connections to the address in the slot map are refused. */
     NOT_LISTENING(
-            "it does not listen at the address that clients are given",
+            "it does not listen at the address that is published to clients",
             "correct its bind and port settings, or the address that its agent announces",
             true),
-    /** Writes block. Such a pause is deliberate, so it does not cause a switchover. */
+    /** Writes are blocked by {@code CLIENT PAUSE}. Such a pause is deliberate, so it does not cause a switchover. */
     WRITES_PAUSED("its writes are blocked by CLIENT PAUSE", "wait for the pause to end, or run CLIENT UNPAUSE", false);
 
     private final String text;
@@ -45,17 +47,17 @@ public enum WriteObstacle {
         this.replicaHelps = replicaHelps;
     }
 
-    /** A clause. */
+    /** Returns the cause as a clause whose subject is the node. */
     public String text() {
         return text;
     }
 
-    /** What people can do, as a clause. */
+    /** Returns the operator's next step, as an imperative clause. */
     public String remedy() {
         return remedy;
     }
 
-    /** Whether a replica of the same shard, which has the same data, would most likely take the writes. */
+    /** Returns whether a replica of the same shard, which has the same data, would most likely accept the writes. */
     public boolean replicaHelps() {
         return replicaHelps;
     }

@@ -4,11 +4,11 @@ import io.slotkeeper.core.map.SlotMapDelta;
 import java.util.Optional;
 
 /**
- * What applying a committed record did.
+ * The result of applying a committed record.
  *
- * @param state the state after it; the state before it when the record was rejected
- * @param delta the change of the slot map, when there is one
- * @param rejection why the record was rejected, when it was
+ * @param state the new state, or the unchanged state if the record was rejected
+ * @param delta the change to the slot map, if any
+ * @param rejection the reason, if the record was rejected
  */
 public record ApplyOutcome(ClusterState state, Optional<SlotMapDelta> delta, Optional<Rejection> rejection) {
     static ApplyOutcome changed(ClusterState state, SlotMapDelta delta) {
@@ -24,14 +24,14 @@ public record ApplyOutcome(ClusterState state, Optional<SlotMapDelta> delta, Opt
     }
 
     /**
-     * Why a record changed nothing.
+     * The reason why a record was rejected.
      *
-     * @param reason stable code
-     * @param text one sentence for people
+     * @param reason the stable reason code
+     * @param text a one-sentence explanation for the operator
      */
     public record Rejection(RejectReason reason, String text) {}
 
-    /** The rules that a record can break by the time it is applied. */
+    /** The preconditions that may no longer hold when a record is applied. */
     public enum RejectReason {
         ALREADY_INITIALIZED,
         UNKNOWN_SHARD,

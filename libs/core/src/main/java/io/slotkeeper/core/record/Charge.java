@@ -2,23 +2,23 @@ package io.slotkeeper.core.record;
 
 import java.util.Locale;
 
-/** Who acts on the nodes. The names are part of the encoding of records. */
+/** Whether Slotkeeper manages the nodes or only observes them. The names are stored in log records. */
 public enum Charge {
-    /** Slotkeeper forms, fails over and repairs. */
+    /** Slotkeeper forms shards, fails them over and repairs nodes. */
     IN_CHARGE,
-    /** Slotkeeper publishes what the nodes do by themselves and says what it would do. */
+    /** Redis Cluster manages itself. Slotkeeper publishes the resulting topology and reports what it would do. */
     OBSERVING,
-    /** From observing to in charge: the nodes' own automatic failover is being switched off. */
+    /** The transition from observing to managing: the automatic failover of Redis Cluster is being disabled. */
     TAKING_OVER,
-    /** From in charge to observing: the nodes get their former settings back. */
+    /** The transition from managing to observing: the original settings of the nodes are being restored. */
     HANDING_BACK;
 
-    /** The name in the interfaces: {@code taking-over}. */
+    /** Returns the name used in the APIs, such as {@code taking-over}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As a part of a sentence: {@code taking over}. */
+    /** Returns the name for use in a sentence, such as {@code taking over}. */
     public String words() {
         return label().replace('-', ' ');
     }

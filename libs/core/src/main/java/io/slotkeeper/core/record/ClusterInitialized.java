@@ -5,11 +5,11 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * The first record of every log: who this cluster is and what is wanted of it.
+ * The first record of every log. It sets the id and the desired size of the cluster.
  *
- * @param clusterId drawn at random by the first leader
- * @param settings desired shards and replicas
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param clusterId a random id that the first leader generates
+ * @param settings the desired numbers of shards and replicas
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ClusterInitialized(String clusterId, ClusterSettings settings, long atMillis) implements SlotMapRecord {
 
@@ -22,10 +22,9 @@ public record ClusterInitialized(String clusterId, ClusterSettings settings, lon
     public ApplyOutcome applyTo(ClusterState state) {
         if (state.initialized()) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.ALREADY_INITIALIZED, "the cluster is already " + state.clusterId());
+                    state, RejectReason.ALREADY_INITIALIZED, "the cluster is already initialized as " + state.clusterId());
         }
-        String text = "Cluster " + clusterId + " is to have " + settings.shards() + " shards with "
-                + settings.replicas() + " replicas each.";
+        String text = "Cluster " + clusterId + " is configured for " + settings.shards() + " shards with " + settings.replicas() + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(clusterId, settings)
                 .withHistory(atMillis, "", type(), "CLUSTER_INITIALIZED", text, Map.of()));
     }

@@ -23,17 +23,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Everything that the coordinators replicate. Immutable; {@link SlotMapRecord#applyTo} is the only way to the next state.
+ * The state that the coordinators replicate through Raft. Immutable: only {@link SlotMapRecord#applyTo} produces the
+ * next state.
  *
- * @param clusterId drawn once, empty before the cluster is initialised
- * @param settings what the user wants; empty before the cluster is initialised
- * @param map the slot map as published
- * @param nodes every registered node, members of shards and spares
- * @param elections open elections by shard
- * @param electedEpochs highest shard epoch ever elected, by shard, finished or given up; and the {@link #era}
- * @param history newest last, at most {@link #HISTORY_LIMIT} entries
- * @param nextSequence sequence of the next history entry
- * @param maintenance what is decided beside the map
+ * @param clusterId the random cluster id; empty until the cluster is initialized
+ * @param settings the desired size; empty until the cluster is initialized
+ * @param map the published slot map
+ * @param nodes all registered nodes, both shard members and spares
+ * @param elections the open elections, by shard
+ * @param electedEpochs the highest epoch that any election has used, by shard, whether the election completed or was
+ *     aborted. This map also stores the {@link #era}
+ * @param history the history events, newest last; at most {@link #HISTORY_LIMIT}
+ * @param nextSequence the sequence number of the next history event
+ * @param maintenance the replicated decisions that are not part of the slot map
  */
 public record ClusterState(
         String clusterId,
@@ -46,11 +48,12 @@ public record ClusterState(
         long nextSequence,
         Maintenance maintenance) {
     /**
-     * Where the era stands among the elected epochs: no shard has this name, and releases that know of no eras keep the number all the same.
+     * The key of the coordinator generation in {@code electedEpochs}. No shard has this name, and releases that predate
+     * generations preserve the entry.
      */
     private static final String ERA = "";
 
-    /** How many history entries are kept. */
+    /** The maximum number of history events that are kept. */
     public static final int HISTORY_LIMIT = 1000;
 
     public ClusterState {
@@ -60,7 +63,7 @@ public record ClusterState(
         history = Collections.unmodifiableList(history);
     }
 
-    /** The state of an empty log. */
+    /** Returns the state of an empty log. */
     public static ClusterState initial() {
         NavigableMap<NodeId, Node> noNodes = new TreeMap<>();
         return new ClusterState(
@@ -76,7 +79,8 @@ public record ClusterState(
     }
 
     /**
-     * {@link Rank} of the newest election of a shard, if its primary went on after that although the candidate had been promoted; 0 otherwise.
+     * Returns the {@link Rank} of the shard's latest election if the old primary survived it, and 0 otherwise. A
+     * primary survives an election when it stays primary although the candidate had already been promoted.
      */
     public long outlivedElection(Shard shard) {
         long elected = electedEpochs.getOrDefault(shard.id(), 0L);
@@ -97,26 +101,29 @@ public record ClusterState(
         return Optional.ofNullable(elections.get(shard));
     }
 
-    /** Whether the shard is being failed over, under that epoch. */
+    /** Returns whether a failover with that epoch is in progress for the shard. */
     public boolean isFailover(String shard, long epoch) {
         return election(shard)
                 .filter(e -> e.epoch() == epoch && e.kind() == ElectionKind.FAILOVER)
                 .isPresent();
     }
 
-    /** Whether an operation that changes the nodes of shards has to wait, since one of them is getting another primary. */
+    /**
+     * Returns whether an operation that adds or removes nodes must wait, because an affected shard is changing its
+     * primary.
+     */
     public boolean hasToWait(OperationPlan plan) {
         return MembershipChange.hasToWait(this, plan);
     }
 
-    /** The epoch that the next primary elected for a shard gets. */
+    /** Returns the epoch for the shard's next election. */
     public long nextElectionEpoch(Shard shard) {
         return Math.max(shard.epoch(), electedEpochs.getOrDefault(shard.id(), 0L)) + 1;
     }
 
     /**
-     * What a new group of coordinators begins with that is given this state from a backup. The nodes may have changed since: so it observes
-     * them, and nothing is under way.
+     * Returns the initial state for a new coordinator group that is restored from a backup of this state. The nodes may
+     * have changed since the backup, so the group starts in observing mode, without elections or unfinished operations.
      */
     public ClusterState observing() {
         List<Shard> settled = map.shards().stream()
@@ -133,7 +140,10 @@ public record ClusterState(
                 clusterId, settings, begun, nodes, new TreeMap<>(), electedEpochs, history, nextSequence, next);
     }
 
-    /** Under which this group's orders reach the agents, see {@link io.slotkeeper.core.protocol.Rank}; 0 when it took no nodes over. */
+    /**
+     * Returns the coordinator generation, which is part of the {@link io.slotkeeper.core.protocol.Rank} in every
+     * command. It is 0 if this group has never taken nodes over from another group.
+     */
     public long era() {
         return electedEpochs.getOrDefault(ERA, 0L);
     }
@@ -143,13 +153,13 @@ public record ClusterState(
         return new ClusterState(clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance);
     }
 
-    /** The nodes that somebody may mean: by the id, 40 hexadecimal digits, or by the agent's name. */
+    /** Returns the nodes whose id (40 hexadecimal digits) or agent name matches. */
     public Stream<Node> nodesNamed(String idOrAgent) {
         return nodes.values().stream()
                 .filter(n -> n.id().hex().equals(idOrAgent) || n.agent().equals(idOrAgent));
     }
 
-    /** The node that an agent is responsible for, by the agent's stable name. */
+    /** Returns the node of the agent with that stable name. */
     public Optional<Node> nodeOfAgent(String agent) {
         return nodes.values().stream().filter(n -> n.agent().equals(agent)).findFirst();
     }
@@ -163,7 +173,7 @@ public record ClusterState(
         return with(map.apply(delta));
     }
 
-    /** The same map, in which clients outside reach the nodes elsewhere; by agents' names. */
+    /** Returns a copy with other external addresses, by agent name. */
     ClusterState withOutside(SortedMap<String, Address> outside) {
         return with(map.withOutside(outside));
     }
@@ -197,7 +207,7 @@ public record ClusterState(
                 clusterId, settings, map, nodes, next, electedEpochs, history, nextSequence, maintenance);
     }
 
-    /** Adds a line to the history, at the map's present version. */
+    /** Appends a history event at the current version of the slot map. */
     ClusterState withHistory(
             long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> figures) {
         HistoryEntry entry =
@@ -213,7 +223,7 @@ public record ClusterState(
                 clusterId, settings, map, nodes, elections, electedEpochs, entries, sequence, maintenance);
     }
 
-    /** Long-running work, under way and ended. */
+    /** Returns the long-running operations, both unfinished and finished. */
     public Operations operations() {
         return maintenance.operations();
     }
@@ -226,7 +236,7 @@ public record ClusterState(
         return new ClusterState(clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, next);
     }
 
-    /** A change of the map that replaces the given shards. */
+    /** Returns a slot map change that replaces the given shards. */
     SlotMapDelta deltaOf(String cause, List<Shard> shards) {
         return new SlotMapDelta(map.version() + 1, cause, shards, List.of());
     }

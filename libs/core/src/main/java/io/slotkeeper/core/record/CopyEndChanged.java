@@ -6,11 +6,12 @@ import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**
- * The target of a switched window has lost keys, or has a new primary whose history holds the {@link CopyEnd} under another name.
+ * Updates the {@link CopyEnd} of a batch after its cutover. Either the target has lost keys, or the target has a new
+ * primary, which has the same position under a new replication id.
  *
- * @param operation whose window it is
- * @param window number of the window
- * @param place {@link HistoryPoint#NOWHERE} after a loss
+ * @param operation the id of the operation
+ * @param window the batch number
+ * @param place the new position; {@link HistoryPoint#NOWHERE} if keys were lost
  */
 public record CopyEndChanged(long operation, int window, HistoryPoint place) implements SlotMapRecord {
 
@@ -28,6 +29,6 @@ public record CopyEndChanged(long operation, int window, HistoryPoint place) imp
                 .orElseGet(() -> ApplyOutcome.rejected(
                         state,
                         RejectReason.STALE_OPERATION,
-                        "operation " + operation + " has no switched window " + window));
+                        "operation " + operation + " has no batch " + window + " that has been cut over"));
     }
 }

@@ -7,23 +7,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who acts on the nodes, and what they were set to before Slotkeeper did. Immutable.
+ * The management mode, and the settings that the nodes had before Slotkeeper adopted them. Immutable.
  *
- * @param charge who acts
- * @param former settings of each node of an adopted cluster at the time of its adoption; empty for a cluster that
- *     Slotkeeper formed
+ * @param charge the management mode
+ * @param former the settings of each node at the time of adoption; empty for a cluster that Slotkeeper formed
  */
 public record Custody(Charge charge, SortedMap<NodeId, NodeConfig> former) {
     public Custody {
         former = Collections.unmodifiableSortedMap(new TreeMap<>(former));
     }
 
-    /** Slotkeeper acts, and has adopted nothing. */
+    /** Returns the initial state: Slotkeeper manages the nodes, and has not adopted any. */
     public static Custody initial() {
         return new Custody(Charge.IN_CHARGE, new TreeMap<>());
     }
 
-    /** What a node is to be set to when it is handed back: Redis' defaults for one that joined later. */
+    /**
+     * Returns the settings to restore when the node is released. A node that joined after the adoption gets the Redis
+     * defaults.
+     */
     public NodeConfig former(NodeId node) {
         return former.getOrDefault(node, NodeConfig.DEFAULTS);
     }

@@ -14,15 +14,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Slotkeeper observes, takes over or hands back, or the slot map follows what the nodes did by themselves.
+ * Changes the management mode, or updates the slot map to match a change that the nodes made themselves.
  *
- * @param mapVersion version of the slot map that it is based on
- * @param from who acted until then
- * @param to who acts from now on; may be the same
- * @param shards all shards as the nodes are now; empty when the slot map stays as it is
- * @param former settings of the nodes to be restored one day; only when Slotkeeper takes over, empty else
- * @param note why
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param mapVersion the version of the slot map that the decision was based on
+ * @param from the previous mode
+ * @param to the new mode, which may equal the previous one
+ * @param shards all shards as the nodes report them; empty if the slot map does not change
+ * @param former the node settings to restore on release; empty unless Slotkeeper is taking over
+ * @param note the reason for the change
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record CustodyChanged(
         long mapVersion,
@@ -37,10 +37,10 @@ public record CustodyChanged(
     private static final int MOST_REPLICAS = 5;
 
     /**
-     * A reason.
+     * The reason that is written to the history.
      *
-     * @param code stable reason code
-     * @param text one sentence
+     * @param code the stable reason code
+     * @param text a one-sentence explanation
      */
     public record Note(String code, String text) {
         public Note {
@@ -69,21 +69,21 @@ public record CustodyChanged(
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "Slotkeeper is " + before.charge().label() + " meanwhile");
+                    "the management mode has changed to " + before.charge().label());
         }
         if (to == Charge.HANDING_BACK && state.operations().hasLive()) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "an operation has begun meanwhile; wait for its end, or abort it");
+                    state, RejectReason.WRONG_STATE, "an operation has just started; wait for it to finish, or abort it");
         }
         if (state.map().version() != mapVersion || !state.elections().isEmpty()) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_EPOCH,
-                    "the slot map has changed meanwhile, or a primary is being elected");
+                    "the slot map has just changed, or a primary is being elected");
         }
         if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.UNKNOWN_NODE, "a shard names a node that is not registered");
+                    state, RejectReason.UNKNOWN_NODE, "a shard contains a node that is not registered");
         }
         Custody after = new Custody(to, to == Charge.TAKING_OVER ? former : before.former());
         ClusterState changed = state.withMaintenance(state.maintenance().withCustody(after));
@@ -110,7 +110,7 @@ public record CustodyChanged(
         return state.withHistory(atMillis, "", type(), note.code(), note.text(), Map.of());
     }
 
-    /** What is wanted of a cluster that was not formed here is what it is. */
+    /** Sets the desired size of a cluster that Slotkeeper did not form to its actual size. */
     private ClusterState sized(ClusterState state) {
         int replicas = shards.stream().mapToInt(s -> s.replicas().size()).min().orElse(0);
         return state.initializedAs(

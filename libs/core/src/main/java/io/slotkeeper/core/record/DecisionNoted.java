@@ -3,13 +3,12 @@ package io.slotkeeper.core.record;
 import java.util.Map;
 
 /**
- * Something that operators must be able to read later although the slot map stays as it is: a diagnosis, or a decision
- * not to act and why.
+ * Adds an event to the history without changing the slot map: a diagnosis, or a decision not to act with its reason.
  *
- * @param shard shard id, empty when it is about a node or the cluster
- * @param code stable reason code
- * @param text one sentence
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id; empty if the event is about a node or the whole cluster
+ * @param code the stable reason code
+ * @param text a one-sentence explanation
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record DecisionNoted(String shard, String code, String text, long atMillis) implements SlotMapRecord {
 

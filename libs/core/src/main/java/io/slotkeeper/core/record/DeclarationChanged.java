@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * People have declared an ACL user, a setting or a library of functions for all nodes, or do so no more.
+ * Sets or removes an ACL user, a setting or a function library that Slotkeeper manages on all nodes.
  *
- * @param revision that the declarations get by it
- * @param name with its kind, as in {@link Declared}
- * @param value absent when nothing is declared any more
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param revision the revision of {@link Declared} after this change
+ * @param name the name with its kind prefix, as in {@link Declared}
+ * @param value the new value; absent if Slotkeeper no longer manages the name
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record DeclarationChanged(long revision, String name, Optional<String> value, long atMillis)
         implements SlotMapRecord {
@@ -26,12 +26,12 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
         Declared next = state.maintenance().declared().with(name, value);
         if (next.revision() != revision) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "another declaration was changed in the same moment; try again");
+                    state, RejectReason.WRONG_STATE, "another managed user, setting or function library was changed at the same time; try again");
         }
         boolean gone = value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
         String text = gone
-                ? Declared.label(name) + " is declared no more."
-                : Declared.label(name) + " is declared for all nodes.";
+                ? Declared.label(name) + " was removed from the managed configuration."
+                : Declared.label(name) + " is now managed on all nodes.";
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withDeclared(next))
                         .withHistory(
@@ -43,7 +43,7 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
                                 Map.of("revision", revision)));
     }
 
-    /** Without the value: it may hold the hash of a password. */
+    /** Omits the value, which may contain a password hash. */
     @Override
     public String toString() {
         return "DeclarationChanged[revision=" + revision + ", name=" + name + "]";

@@ -4,13 +4,13 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Map;
 
 /**
- * A drained node may be promoted again.
+ * Ends the drain of a node, which makes the node eligible for promotion again.
  *
- * @param node which
- * @param code {@code DRAIN_RESTARTED} when it is back in sync, {@code DRAIN_UNDONE} on request, {@code DRAIN_FAILED} when its
- *     shard could not be handed over
- * @param text one sentence
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param node the node id
+ * @param code {@code DRAIN_RESTARTED} if the node is back in sync, {@code DRAIN_UNDONE} if the operator cancelled the
+ *     drain, or {@code DRAIN_FAILED} if the switchover of its shard failed
+ * @param text a one-sentence explanation
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record DrainEnded(NodeId node, String code, String text, long atMillis) implements SlotMapRecord {
 

@@ -4,16 +4,16 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Objects;
 
 /**
- * A committed intent to promote a replica; open until the promotion is verified or given up.
+ * A committed decision to promote a replica. The election stays open until the promotion is verified or aborted.
  *
  * @param shard the shard that gets a new primary
- * @param epoch shard epoch that the new primary will have; never used again, even when given up
+ * @param epoch the shard epoch of the new primary. It is never reused, even if the election is aborted
  * @param kind failover or switchover
  * @param candidate the replica to promote
  * @param former the primary to replace
- * @param cause stable reason code
- * @param estimatedLossBytes replication offset gap known at the decision, 0 or more; -1 when unknown
- * @param startedAtMillis wall-clock time of the decision, milliseconds since 1970
+ * @param cause the stable reason code
+ * @param estimatedLossBytes the candidate's replication lag at the time of the decision, 0 or more; -1 if unknown
+ * @param startedAtMillis wall-clock time of the decision, in milliseconds since 1970
  */
 public record Election(
         String shard,

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An election was given up before the candidate became primary; the shard goes on as before. The epoch of the election
- * stays used.
+ * Aborts an election before its candidate is activated. The shard keeps its old primary, and the epoch of the election
+ * is not reused.
  *
- * @param shard shard id
- * @param epoch shard epoch of the election
- * @param code stable reason code
- * @param text one sentence
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param epoch the shard epoch of the election
+ * @param code the stable reason code
+ * @param text a one-sentence explanation
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ElectionAborted(String shard, long epoch, String code, String text, long atMillis)
         implements SlotMapRecord {
-    /** The code with which the old primary goes on although the candidate was promoted: that one died at once. */
+    /** The reason code when the candidate failed right after its promotion, so that the old primary continues. */
     public static final String CANDIDATE_CUT_OFF = "CANDIDATE_CUT_OFF";
 
     @Override

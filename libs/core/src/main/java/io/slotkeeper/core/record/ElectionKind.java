@@ -1,9 +1,9 @@
 package io.slotkeeper.core.record;
 
-/** How a new primary comes to be. The names are part of the encoding of records. */
+/** Whether a promotion is planned. The names are stored in log records. */
 public enum ElectionKind {
-    /** Unplanned promotion: the old primary is gone or fenced. */
+    /** An unplanned promotion: the old primary is down or fenced. */
     FAILOVER,
-    /** Planned promotion that loses no acknowledged write. */
+    /** A planned promotion, which loses no acknowledged write. */
     SWITCHOVER
 }

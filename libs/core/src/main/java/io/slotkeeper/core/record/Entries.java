@@ -3,7 +3,7 @@ package io.slotkeeper.core.record;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Copies of sorted maps that differ in one entry. */
+/** Creates copies of sorted maps with one entry added, replaced or removed. */
 final class Entries {
     private Entries() {}
 

@@ -3,10 +3,11 @@ package io.slotkeeper.core.record;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**
- * This group of coordinators takes over nodes whose agents may have obeyed another one: from now on its orders outrank those of all groups
- * before, see {@link io.slotkeeper.core.protocol.Rank}.
+ * Starts a new coordinator generation. A coordinator group commits this record when it takes over nodes whose agents
+ * may have followed another group. Its commands then supersede those of all earlier groups; see
+ * {@link io.slotkeeper.core.protocol.Rank}.
  *
- * @param era greater than any that the agents have seen
+ * @param era the new generation, which is greater than any that the agents have seen
  */
 public record EraBegun(long era) implements SlotMapRecord {
 
@@ -19,6 +20,6 @@ public record EraBegun(long era) implements SlotMapRecord {
     public ApplyOutcome applyTo(ClusterState state) {
         return era > state.era()
                 ? ApplyOutcome.unpublished(state.withEra(era))
-                : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "era " + state.era() + " has begun already");
+                : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "coordinator generation " + state.era() + " has already started");
     }
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Somebody moved slots by other means than Slotkeeper, or began to. If they have been moved, the map follows: their keys are
- * there. In the same step the operations begin that bring them where they belong, so that no change of the leader comes in
- * between. All of it happens or nothing.
+ * Handles slots that were moved, or partly moved, outside Slotkeeper. If the slots have a new owner, the slot map
+ * follows, because their keys are there. The same record starts the operations that bring the slots to the right shard,
+ * so that a leader change cannot separate the two steps. The record is applied completely or not at all.
  *
- * @param follow the map as it is on the nodes; empty if it is right
- * @param operations one after the other
+ * @param follow the update that matches the slot map to the nodes; empty if the map is correct
+ * @param operations the operations to start, in order
  */
 public record ForeignChangeAnswered(Optional<CustodyChanged> follow, List<OperationStarted> operations)
         implements SlotMapRecord {

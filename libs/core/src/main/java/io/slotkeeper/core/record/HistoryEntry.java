@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One line of the cluster's history.
+ * An event in the cluster's history.
  *
- * @param sequence grows by one with every entry
- * @param atMillis wall-clock time on the leader, milliseconds since 1970
- * @param version version of the slot map after it
- * @param shard the shard concerned, empty when the entry is about the cluster or a node
- * @param event the record that caused it, e.g. {@code PRIMARY_ACTIVATED}
- * @param code stable reason code
- * @param text one sentence for people
- * @param figures measurements: {@code detectMicros}, {@code estimatedLossBytes}, …
+ * @param sequence increases by one with every event
+ * @param atMillis wall-clock time on the leader, in milliseconds since 1970
+ * @param version the version of the slot map after the event
+ * @param shard the affected shard; empty if the event is about a node or the whole cluster
+ * @param event the type of the record that caused the event, such as {@code PRIMARY_ACTIVATED}
+ * @param code the stable reason code
+ * @param text a one-sentence explanation for the operator
+ * @param figures measurements, such as {@code detectMicros} and {@code estimatedLossBytes}
  */
 public record HistoryEntry(
         long sequence,

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.record;
 
 /**
- * Changes nothing. A leader commits it to learn that it can still commit, and to keep that path warm: the first commits
- * of a young or idle process are many times slower than the rest.
+ * A no-op record. The leader commits it to check that it can still commit, and to keep the commit path warm: the first
+ * commits of a newly started or idle JVM are many times slower than later ones.
  *
- * @param term Raft term of the leader
+ * @param term the Raft term of the leader
  */
 public record LeaderPresent(long term) implements SlotMapRecord {
 

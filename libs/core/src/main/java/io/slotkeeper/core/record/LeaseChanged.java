@@ -6,15 +6,16 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * Decides how long the leases of a shard's primary may be. A longer one is in the log before it is granted, so that every later
- * leader knows for how long it has to wait; a shorter one, when no longer one is left.
+ * Sets the maximum lease duration for a shard's primary. A longer duration is committed before the first such lease is
+ * granted, so that every later leader knows how long to wait. A shorter duration is committed only after all longer
+ * leases have expired.
  *
- * @param shard shard id
- * @param epoch shard epoch that the decision was based on
- * @param leaseMillis the longest lease; 0 for that of the settings
- * @param code stable reason code
- * @param text one sentence
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param epoch the shard epoch that the decision was based on
+ * @param leaseMillis the maximum lease duration; 0 for the configured duration
+ * @param code the stable reason code
+ * @param text a one-sentence explanation
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record LeaseChanged(String shard, long epoch, long leaseMillis, String code, String text, long atMillis)
         implements SlotMapRecord {

@@ -11,18 +11,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is decided about shards and nodes beside the slot map, and must outlive the leader that decided it. Immutable.
+ * Decisions about shards and nodes that are not part of the slot map, but must survive a leader change. Immutable.
  *
- * @param requiredReplicas by shard: how many replicas in time a write of its primary needs, 0 or 1; a shard that is not
- *     named keeps what its nodes are set to
- * @param pauses maintenance pauses by shard; that of {@link #CLUSTER} is for all
- * @param untaken by shard: slots that it was given from a lost one, and whose node has yet to take them
- * @param drained nodes that are about to be restarted, and their processes (run ids) of before; they are not promoted
- * @param custody who acts on the nodes
- * @param operations long-running work, under way and ended
- * @param membership nodes on their way into or out of shards
- * @param leases by shard: its longest lease in milliseconds, where that is not the one of the settings
- * @param declared ACL users and settings that all nodes have alike
+ * @param requiredReplicas the {@code min-replicas-to-write} of each shard's primary, 0 or 1. A shard that is not listed
+ *     keeps the setting of its nodes
+ * @param pauses the maintenance pauses by shard; the key {@link #CLUSTER} pauses all shards
+ * @param untaken the slots that each shard received from a lost shard, and that its primary has not claimed yet
+ * @param drained the nodes that are about to be restarted, each with its run ID from before the restart. These nodes
+ *     are not promoted
+ * @param custody the management mode
+ * @param operations the long-running operations, both unfinished and finished
+ * @param membership the nodes that are joining or leaving shards
+ * @param leases the maximum lease duration of each shard in milliseconds, if it differs from the configured duration
+ * @param declared the managed users, settings and functions
  */
 public record Maintenance(
         SortedMap<String, Long> requiredReplicas,
@@ -34,14 +35,14 @@ public record Maintenance(
         Membership membership,
         SortedMap<String, Long> leases,
         Declared declared) {
-    /** Stands for all shards. */
+    /** The shard key that stands for all shards. */
     public static final String CLUSTER = "";
 
     /**
-     * Nothing is failed over or repaired without request.
+     * A maintenance pause, during which automatic failovers and repairs are disabled.
      *
-     * @param leftMillis how much longer, by the last count
-     * @param reason of whoever asked for it; may be empty
+     * @param leftMillis the remaining time, as last committed
+     * @param reason the reason that the operator gave; may be empty
      */
     public record Pause(long leftMillis, String reason) {}
 
@@ -53,7 +54,7 @@ public record Maintenance(
         leases = Collections.unmodifiableSortedMap(new TreeMap<>(leases));
     }
 
-    /** Nothing is decided. */
+    /** Returns the initial state, without any decisions. */
     public static Maintenance none() {
         return new Maintenance(
                 new TreeMap<>(),
@@ -67,23 +68,26 @@ public record Maintenance(
                 Declared.NONE);
     }
 
-    /** How many replicas in time a write needs; empty while nobody has decided it. */
+    /** Returns how many replicas a write to the shard needs, or empty if Slotkeeper does not control that setting. */
     public OptionalLong requiredReplicas(String shard) {
         Long required = requiredReplicas.get(shard);
         return required == null ? OptionalLong.empty() : OptionalLong.of(required);
     }
 
-    /** Whether nothing is done to a shard without request. */
+    /** Returns whether automatic failovers and repairs are paused for a shard. */
     public boolean isPaused(String shard) {
         return pauses.containsKey(CLUSTER) || pauses.containsKey(shard);
     }
 
-    /** Writes of a shard need no replica until the next decision about that, if there ever was one. */
+    /**
+     * Resets the shard's required replicas to 0 until the next decision. Does nothing if Slotkeeper does not control
+     * that setting.
+     */
     Maintenance withoutNeedOfReplicas(String shard) {
         return requiredReplicas(shard).isPresent() ? withRequiredReplicas(shard, OptionalLong.of(0)) : this;
     }
 
-    /** Another decision about a shard, or none any more when it is empty. */
+    /** Sets the shard's required replicas. An empty value leaves the setting to the nodes. */
     Maintenance withRequiredReplicas(String shard, OptionalLong required) {
         SortedMap<String, Long> next = required.isPresent()
                 ? Entries.with(requiredReplicas, shard, required.getAsLong())
@@ -91,7 +95,7 @@ public record Maintenance(
         return new Maintenance(next, pauses, untaken, drained, custody, operations, membership, leases, declared);
     }
 
-    /** The longest lease of a shard's primary in milliseconds; 0 for that of the settings. */
+    /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
     public long leaseMillis(String shard) {
         return leases.getOrDefault(shard, 0L);
     }
@@ -133,7 +137,7 @@ public record Maintenance(
                 requiredReplicas, next, untaken, drained, custody, operations, membership, leases, declared);
     }
 
-    /** Nothing is decided about a shard any more: the next of that name is another one. */
+    /** Removes all decisions about a shard, because a new shard may reuse its id. */
     Maintenance withoutShard(String shard) {
         return withRequiredReplicas(shard, OptionalLong.empty())
                 .withoutPause(shard)
@@ -141,7 +145,9 @@ public record Maintenance(
                 .withUntaken(shard, SlotSet.empty());
     }
 
-    /** Slots that a shard owns by the map, and that its primary has yet to take; usually none. */
+    /**
+     * Returns the slots that the slot map assigns to a shard, but that its primary has not claimed yet. Usually empty.
+     */
     public SlotSet untaken(String shard) {
         return untaken.getOrDefault(shard, SlotSet.empty());
     }

@@ -3,11 +3,11 @@ package io.slotkeeper.core.record;
 import java.util.Map;
 
 /**
- * A maintenance pause is over.
+ * Ends a maintenance pause.
  *
- * @param shard shard id; {@link Maintenance#CLUSTER} for all
- * @param code {@code RESUMED} on request, {@code PAUSE_OVER} when its time was up
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id, or {@link Maintenance#CLUSTER} for all shards
+ * @param code {@code RESUMED} if the operator ended the pause, or {@code PAUSE_OVER} if it expired
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record MaintenanceEnded(String shard, String code, long atMillis) implements SlotMapRecord {
 

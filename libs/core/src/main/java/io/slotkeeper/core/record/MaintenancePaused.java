@@ -4,15 +4,15 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * Somebody pauses automatic failovers and repairs, of one shard or of all. A pause that is there is replaced.
+ * Pauses automatic failovers and repairs for one shard or for all shards. Replaces an existing pause.
  *
- * @param shard shard id; {@link Maintenance#CLUSTER} for all
- * @param forMillis how long, on the clocks of the leaders
- * @param reason for people; may be empty
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id, or {@link Maintenance#CLUSTER} for all shards
+ * @param forMillis the duration, measured on the leaders' clocks
+ * @param reason the reason that the operator gave; may be empty
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record MaintenancePaused(String shard, long forMillis, String reason, long atMillis) implements SlotMapRecord {
-    /** Code of the history entry, and of every decision not to act because of a pause. */
+    /** The reason code of the history event, and of every decision not to act because of a pause. */
     public static final String CODE = "MAINTENANCE_PAUSE";
 
     @Override

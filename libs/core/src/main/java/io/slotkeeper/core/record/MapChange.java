@@ -6,7 +6,7 @@ import io.slotkeeper.core.operation.Operations;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes of the slot map that come with a change of the open migrations. */
+/** Builds slot map changes that also update the list of slot migrations in progress. */
 final class MapChange {
     private MapChange() {}
 

@@ -8,12 +8,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Nodes that are on their way into or out of shards. Immutable.
+ * The nodes that are joining or leaving shards. Immutable.
  *
- * @param joining replicas that the lease of their primary does not count with for certain; they are not promoted
- * @param retired nodes that were taken out of the cluster by request: they are emptied when they answer, and used again only
- *     when somebody names them
- * @param returned nodes of a shard that was given up before it was formed: they are emptied too, and are spares as before
+ * @param joining new replicas that may not be peers of their primary's lease yet. They are not promoted
+ * @param retired nodes that the operator removed from the cluster. They are emptied once they respond, and are reused
+ *     only if a request names them
+ * @param returned nodes of a shard that was abandoned before it was formed. They are emptied as well, and become spares
+ *     again
  */
 public record Membership(NavigableSet<NodeId> joining, NavigableSet<NodeId> retired, NavigableSet<NodeId> returned) {
     public Membership {
@@ -26,32 +27,38 @@ public record Membership(NavigableSet<NodeId> joining, NavigableSet<NodeId> reti
         return new Membership(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     }
 
-    /** With nodes that become replicas. */
+    /** Returns a copy in which the nodes are joining as replicas. */
     Membership join(Collection<NodeId> nodes) {
         return new Membership(plus(joining, nodes), minus(retired, nodes), minus(returned, nodes));
     }
 
-    /** With replicas that may be promoted from now on. */
+    /** Returns a copy in which the replicas are eligible for promotion. */
     Membership admit(Collection<NodeId> nodes) {
         return new Membership(minus(joining, nodes), retired, returned);
     }
 
-    /** With nodes that form a new shard: its first lease counts with them. */
+    /**
+     * Returns a copy in which the nodes form a new shard. They do not count as joining, because the shard's first lease
+     * already lists them as peers.
+     */
     Membership found(Collection<NodeId> nodes) {
         return new Membership(joining, retired, minus(returned, nodes));
     }
 
-    /** With nodes that have left their shards. */
+    /** Returns a copy in which the nodes have been removed from their shards. */
     Membership retire(Collection<NodeId> nodes) {
         return new Membership(minus(joining, nodes), plus(retired, nodes), minus(returned, nodes));
     }
 
-    /** With nodes whose shard was never formed. */
+    /** Returns a copy in which the nodes of a shard that was never formed are spares again. */
     Membership giveBack(Collection<NodeId> nodes) {
         return new Membership(joining, retired, plus(returned, minus(new TreeSet<>(nodes), retired)));
     }
 
-    /** Nodes that have left their shards: each is to be empty and to know nobody for as long as it is in none. */
+    /**
+     * Returns the nodes that have left their shards. While such a node is in no shard, it must hold no keys and know no
+     * other nodes.
+     */
     public Stream<NodeId> outside() {
         return Stream.concat(retired.stream(), returned.stream());
     }

@@ -11,24 +11,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How operations change which nodes are in which shard. The map changes when the operation begins; what follows from it is
- * done to the nodes afterwards.
+ * Applies the membership changes of operations. The slot map changes when the operation starts, and the nodes are
+ * reconfigured afterwards.
  *
  * <pre>
- * add-shard                    the new shard is in the map, still forming
- * add-replica                  the nodes are replicas; not to be promoted before their primary's lease counts with them
- * remove-replica, forget-node  the nodes are in no shard and retired; forgotten ones are registered no more
+ * operation                    change
+ * add-shard                    the new shard enters the map in the state forming
+ * add-replica                  the nodes become replicas; they are not promoted until the primary's lease
+ *                              lists them as peers
+ * remove-replica, forget-node  the nodes leave their shards and are retired; forget-node also unregisters them
  * </pre>
  */
 final class MembershipChange {
     private MembershipChange() {}
 
-    /** What stands against beginning an operation; empty when nothing does. */
+    /** Returns the reason why the operation cannot start, or empty if it can. */
     static Optional<String> obstacle(ClusterState state, OperationPlan plan) {
         if (plan.added().isPresent()) {
             Shard added = plan.added().get();
             return state.map().shard(added.id()).isPresent()
-                    ? Optional.of("there is a shard " + added.id() + " already")
+                    ? Optional.of("shard " + added.id() + " already exists")
                     : inUse(state, added.nodes().toList());
         }
         return switch (plan.kind()) {
@@ -43,7 +45,7 @@ final class MembershipChange {
                                 .filter(shard -> isPrimary(shard, node))
                                 .isPresent())
                         .findFirst()
-                        .map(node -> node.agent() + " is a primary now");
+                        .map(node -> node.agent() + " has become a primary");
             case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> Optional.empty();
         };
     }
@@ -53,10 +55,10 @@ final class MembershipChange {
                 .filter(node -> !state.nodes().containsKey(node.id())
                         || state.map().shardOf(node.id()).isPresent())
                 .findFirst()
-                .map(node -> node.agent() + " is in a shard, or registered no more");
+                .map(node -> node.agent() + " is already in a shard, or is no longer registered");
     }
 
-    /** Whether a shard that would change is about to get another primary: that comes first. */
+    /** Returns whether an affected shard has an open election, which has to finish first. */
     static boolean hasToWait(ClusterState state, OperationPlan plan) {
         return plan.kind().isOfNodes()
                 && (state.election(plan.shard()).isPresent()
@@ -65,7 +67,7 @@ final class MembershipChange {
                                 .anyMatch(shard -> state.election(shard.id()).isPresent()));
     }
 
-    /** The state with the change, if nothing stands against it. */
+    /** Applies the membership change. The caller has checked that the operation can start. */
     static ApplyOutcome begin(ClusterState state, OperationPlan plan) {
         if (plan.added().isPresent()) {
             Shard added = plan.added().get();
@@ -91,7 +93,7 @@ final class MembershipChange {
         };
     }
 
-    /** The state in which replicas that an aborted operation had added are gone again. */
+    /** Removes the replicas that an aborted operation had added. */
     static ApplyOutcome undo(ClusterState state, OperationPlan plan) {
         return plan.kind() == OperationKind.ADD_REPLICA
                 ? retire(state, plan.nodes(), "REPLICA_REMOVED")

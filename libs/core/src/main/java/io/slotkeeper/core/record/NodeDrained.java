@@ -6,11 +6,11 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * A node is about to be stopped and started again by somebody: it is not promoted until then.
+ * Marks a node that the operator is about to restart. The node is not promoted until it has restarted.
  *
- * @param node which
- * @param runId its process now; another one means that it was restarted
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param node the node id
+ * @param runId the current run ID; a different run ID shows that the node has restarted
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record NodeDrained(NodeId node, String runId, long atMillis) implements SlotMapRecord {
 
@@ -26,8 +26,7 @@ public record NodeDrained(NodeId node, String runId, long atMillis) implements S
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "there is no node " + node);
         }
         String shard = state.map().shardOf(node).map(s -> s.id()).orElse("");
-        String text = known.label() + " is drained for a restart: it is not promoted until it"
-                + " has restarted and is in sync.";
+        String text = known.label() + " is drained for a restart: it will not be promoted until it" + " has restarted and is in sync.";
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withDrained(node, runId))
                         .withHistory(atMillis, shard, type(), "NODE_DRAINED", text, Map.of()));

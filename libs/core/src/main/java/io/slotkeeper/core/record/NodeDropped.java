@@ -6,10 +6,10 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * A node that is in no shard is gone: it leaves the list of nodes. It registers again should it come back.
+ * Unregisters a node that is in no shard and is down. The node registers again if it comes back.
  *
- * @param node which
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param node the node id
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
 
@@ -27,7 +27,7 @@ public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
         if (state.map().shardOf(node).isPresent()) {
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         }
-        String text = "Node " + node.abbreviated() + " of agent " + gone.agent() + " left the cluster and is gone.";
+        String text = "Node " + node.abbreviated() + " of agent " + gone.agent() + " is in no shard and is down, so it was unregistered.";
         ClusterState left = state.withoutNode(node);
         if (left.nodeOfAgent(gone.agent()).isEmpty()) {
             left = left.withOutside(Entries.without(state.map().outside(), gone.agent()));

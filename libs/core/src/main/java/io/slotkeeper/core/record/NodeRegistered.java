@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An agent presented its node for the first time, or with another address, zone or agent name than before.
+ * Registers a node that an agent reports for the first time, or updates its address, zone or agent name.
  *
- * @param node its particulars now
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param node the current details of the node
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record NodeRegistered(Node node, long atMillis) implements SlotMapRecord {
 
@@ -23,7 +23,7 @@ public record NodeRegistered(Node node, long atMillis) implements SlotMapRecord 
             return ApplyOutcome.unpublished(state);
         }
         String code = code(state.nodes().get(node.id()));
-        String text = "Agent " + node.agent() + " presents node " + node.id().abbreviated() + " at " + node.address()
+        String text = "Agent " + node.agent() + " registered node " + node.id().abbreviated() + " at " + node.address()
                 + (node.zone().isEmpty() ? "." : " in zone " + node.zone() + ".");
         ClusterState registered = state.withNode(node);
         return state.map()

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An operation begins, pauses, goes on, is aborted or has ended.
+ * Changes the state of an operation.
  *
  * <pre>
- * from                          to
- * queued                        running, aborted (also when its nodes have been used otherwise meanwhile)
- * running                       paused, aborting, done
- * paused                        running, aborting; paused for another reason
- * aborting                      aborted
+ * from      to
+ * queued    running; aborted (also if its nodes are no longer available)
+ * running   paused, aborting, done
+ * paused    running, aborting; paused with a different reason
+ * aborting  aborted
  * </pre>
  *
- * @param id which operation
+ * @param id the id of the operation
  * @param expected the state that the decision was based on
- * @param status the state from now on, and why
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param status the new state and its reason
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record OperationChanged(long id, OperationState expected, OperationStatus status, long atMillis)
         implements SlotMapRecord {
@@ -49,16 +49,16 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         boolean changesNodes = begins || status.state() == OperationState.ABORTED;
         if (changesNodes && obstacle.isEmpty() && MembershipChange.hasToWait(state, operation.plan())) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "a shard of its nodes is changing its primary; try again");
+                    state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
         }
         OperationStatus next = obstacle.map(why -> new OperationStatus(
                         OperationState.ABORTED,
                         "PLAN_OUTDATED",
-                        "things have changed since it was planned: " + why + "."))
+                        "the cluster has changed since it was planned: " + why + "."))
                 .orElse(status);
         Operation changed = operation.withStatus(next, atMillis);
         if (begins) {
-            // Others have moved slots since it was planned.
+            // Earlier operations may have moved slots since this operation was planned.
             changed = changed.withJournal(MoveJournal.of(operation.plan(), state.map()));
         }
         if (next.state() == OperationState.ABORTING || next.state() == OperationState.ABORTED) {
@@ -95,7 +95,7 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         };
     }
 
-    /** What the history says of it. */
+    /** Returns the text of the history event. */
     public String sentence(OperationStatus next) {
         return "Operation " + id + " is " + next.state().label() + (next.text().isEmpty() ? "." : ": " + next.text());
     }

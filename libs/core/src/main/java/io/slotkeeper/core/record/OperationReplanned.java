@@ -7,11 +7,12 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * Slots or shards that an operation is about have changed since it was planned: what it has yet to do is planned anew.
+ * Replaces the plan for the rest of an operation, because the slots or shards involved have changed since it was
+ * planned.
  *
- * @param id the operation; it waits for another one, or runs and has no window open
- * @param plan takes the place of the old one
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param id the id of the operation, which must be queued, or running without an open batch
+ * @param plan the new plan
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record OperationReplanned(long id, OperationPlan plan, long atMillis) implements SlotMapRecord {
 
@@ -38,7 +39,7 @@ public record OperationReplanned(long id, OperationPlan plan, long atMillis) imp
                         plan.shard(),
                         type(),
                         type().name(),
-                        "Operation " + id + " is planned anew, since slots or shards have changed: " + plan.text(),
+                        "Operation " + id + " was replanned because slots or shards have changed: " + plan.text(),
                         Map.of("operation", id, "slots", (long) plan.slots().size())));
     }
 }

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Somebody asked for an operation. It runs at once, or queues behind the one that is under way.
+ * Creates an operation. The operation runs at once, or is queued behind the operation in progress.
  *
- * @param id the operation's id: the next one
- * @param plan what it is to do
- * @param settings how gently
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param id the id of the new operation, which must be the next unused id
+ * @param plan what the operation will do
+ * @param settings the throttle and the big-key policy
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record OperationStarted(long id, OperationPlan plan, MoveSettings settings, long atMillis)
         implements SlotMapRecord {
@@ -33,14 +33,13 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "the next operation is " + state.operations().nextId());
+                    "another operation was started at the same time; the next id is " + state.operations().nextId());
         }
         if (state.maintenance().custody().charge() != Charge.IN_CHARGE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "Slotkeeper is " + state.maintenance().custody().charge().label()
-                            + " meanwhile, and moves no slots");
+                    "Slotkeeper does not move slots while its management mode is " + state.maintenance().custody().charge().label());
         }
         Optional<String> unknown = plan.moves().stream()
                 .map(SlotMove::to)
@@ -55,7 +54,7 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
         }
         if (MembershipChange.hasToWait(state, plan)) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "a shard of these nodes is changing its primary; try again");
+                    state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
         }
         Operation operation =
                 new Operation(id, plan, settings, status(state), MoveJournal.of(plan, state.map()), atMillis, 0);
@@ -84,7 +83,7 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
                 .map(before -> new OperationStatus(
                         OperationState.QUEUED,
                         "OPERATION_QUEUED",
-                        "It waits until operation " + before.id() + " has ended."))
+                        "It is queued behind operation " + before.id() + "."))
                 .orElse(new OperationStatus(OperationState.RUNNING, "OPERATION_STARTED", ""));
     }
 }

@@ -5,11 +5,11 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * The throttle of an operation is another from now on.
+ * Changes the throttle of an operation.
  *
- * @param id which operation
- * @param keysPerSecond most keys that may be moved in a second; 0 for as many as possible
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param id the id of the operation
+ * @param keysPerSecond the maximum number of keys to move per second; 0 for no limit
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record OperationTuned(long id, long keysPerSecond, long atMillis) implements SlotMapRecord {
 
@@ -24,11 +24,10 @@ public record OperationTuned(long id, long keysPerSecond, long atMillis) impleme
                 state.operations().find(id).filter(Operation::isLive).orElse(null);
         if (operation == null) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "there is no operation " + id + " under way");
+                    state, RejectReason.STALE_OPERATION, "there is no operation " + id + " in progress");
         }
         Operation tuned = operation.withSettings(operation.settings().withKeysPerSecond(keysPerSecond));
-        String text = "Operation " + id + " may move "
-                + (keysPerSecond == 0 ? "as many keys as possible." : keysPerSecond + " keys in a second.");
+        String text = "Operation " + id + " is " + (keysPerSecond == 0 ? "no longer throttled." : "throttled to " + keysPerSecond + " keys per second.");
         return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(tuned))
                 .withHistory(
                         atMillis,

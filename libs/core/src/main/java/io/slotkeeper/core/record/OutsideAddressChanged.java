@@ -11,11 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Clients outside reach a node at another address than before. It belongs to the agent, and stays when its node gets another id.
+ * Changes the external address of a node, which clients outside the cluster's network use. The address belongs to the
+ * agent, so it is kept when the agent's node gets a new id.
  *
- * @param agent stable name
- * @param address absent when the node has none but its own any more
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param agent the stable name of the agent
+ * @param address the external address; absent if the node no longer has one
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record OutsideAddressChanged(String agent, Optional<Address> address, long atMillis) implements SlotMapRecord {
     private static final String CODE = "OUTSIDE_ADDRESS_CHANGED";
@@ -33,7 +34,7 @@ public record OutsideAddressChanged(String agent, Optional<Address> address, lon
         if (outside.equals(state.map().outside())) {
             return ApplyOutcome.unpublished(state);
         }
-        String text = "Clients outside reach the node of agent " + agent
+        String text = "External clients reach the node of agent " + agent
                 + address.map(known -> " at " + known + ".").orElse(" at its own address.");
         ClusterState told = state.withOutside(outside);
         List<Shard> shards = state.map().shards().stream()

@@ -1,10 +1,11 @@
 package io.slotkeeper.core.record;
 
 /**
- * How much of a maintenance pause is left: where the next leader goes on counting. No wall clock is asked.
+ * Saves the remaining time of a maintenance pause, so that the next leader can continue the countdown without relying
+ * on a wall clock.
  *
- * @param shard shard id; {@link Maintenance#CLUSTER} for all
- * @param leftMillis what is left
+ * @param shard the shard id, or {@link Maintenance#CLUSTER} for all shards
+ * @param leftMillis the remaining time
  */
 public record PauseCounted(String shard, long leftMillis) implements SlotMapRecord {
 

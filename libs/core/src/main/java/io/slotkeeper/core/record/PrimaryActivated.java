@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The elected replica is verified to be the primary: it has the role and the slots.
+ * Completes an election. The candidate is verified to have the primary role and the shard's slots.
  *
- * @param shard shard id
- * @param epoch shard epoch of the election
- * @param figures durations of the phases in microseconds and the loss in bytes, by name
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param epoch the shard epoch of the election
+ * @param figures the duration of each phase in microseconds and the data loss in bytes, by name
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record PrimaryActivated(String shard, long epoch, Map<String, Long> figures, long atMillis)
         implements SlotMapRecord {
@@ -41,7 +41,7 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> figur
         return ApplyOutcome.changed(
                 state.withMap(delta)
                         .withoutElection(shard)
-                        // The other replicas have yet to follow the new primary: its writes must not wait for them.
+                        // The other replicas do not follow the new primary yet, so its writes must not depend on them.
                         .withMaintenance(state.maintenance().withoutNeedOfReplicas(shard))
                         .withHistory(
                                 atMillis, shard, type(), election.cause(), sentence(before.primary(), after), figures),

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The intent to promote a replica, committed before anything is done about it.
+ * Opens an election. The leader commits this decision to promote a replica before it acts on it.
  *
- * @param election who is to replace whom, why, and at which shard epoch
- * @param expectedEpoch shard epoch that the decision was based on
- * @param text the decision in one sentence
+ * @param election the candidate, the old primary, the reason and the new shard epoch
+ * @param expectedEpoch the shard epoch that the decision was based on
+ * @param text the decision, in one sentence
  */
 public record PrimaryElected(Election election, long expectedEpoch, String text) implements SlotMapRecord {
 
@@ -36,7 +36,7 @@ public record PrimaryElected(Election election, long expectedEpoch, String text)
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "the nodes have yet to say which slots shard " + shard.id() + " owns");
+                    "the nodes have not yet reported which slots shard " + shard.id() + " owns after an atomic slot migration");
         }
         if (shard.epoch() != expectedEpoch || election.epoch() != state.nextElectionEpoch(shard)) {
             return ApplyOutcome.rejected(

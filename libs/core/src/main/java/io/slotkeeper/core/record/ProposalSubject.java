@@ -1,20 +1,20 @@
 package io.slotkeeper.core.record;
 
-/** Subjects that records of several kinds share; see {@link SlotMapRecord#subject}. */
+/** Builds the subjects that several record types share; see {@link SlotMapRecord#subject}. */
 public final class ProposalSubject {
     private ProposalSubject() {}
 
-    /** Of everything that changes a window of an operation; of several windows, the first one's. */
+    /** Returns the subject of records that change a slot batch. A record about several batches uses the first one. */
     public static String window(long operation, int number) {
         return "window " + operation + " " + number;
     }
 
-    /** Of everything that changes a shard's primary or state. */
+    /** Returns the subject of records that change a shard's primary or state. */
     public static String shard(String id) {
         return "shard " + id;
     }
 
-    /** How long the leases of a shard are. */
+    /** Returns the subject of records that change a shard's lease duration. */
     public static String lease(String shard) {
         return "lease " + shard;
     }

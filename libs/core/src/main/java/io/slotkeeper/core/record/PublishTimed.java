@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds the last phase of a promotion to its history entry: publishing can be measured only after the promotion itself is
- * committed. What was measured once stays: the history does not change afterwards.
+ * Adds the duration of the publish phase to the history event of a promotion. That phase can be measured only after the
+ * promotion is committed. An existing measurement is never overwritten.
  *
- * @param shard shard id
- * @param epoch shard epoch of the promotion
- * @param publishMicros from the verified promotion to the frame being handed to the subscribers
+ * @param shard the shard id
+ * @param epoch the shard epoch of the promotion
+ * @param publishMicros the time from the verified promotion until the frame was handed to the subscribers
  */
 public record PublishTimed(String shard, long epoch, long publishMicros) implements SlotMapRecord {
     private static final String FIGURE = "publishMicros";

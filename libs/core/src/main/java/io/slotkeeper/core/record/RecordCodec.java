@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The versioned binary encoding of records: one byte format version, one byte type tag, the fields. Golden files of the
- * tests hold what earlier releases wrote. Stateless.
+ * The versioned binary encoding of log records: a format byte, a type tag byte, and the fields. Golden files in the
+ * tests contain the encodings of earlier releases. Stateless.
  */
 public final class RecordCodec {
     private static final int FORMAT = 1;
@@ -31,7 +31,7 @@ public final class RecordCodec {
     /**
      * Decodes a record.
      *
-     * @throws MalformedEncodingException if the bytes are no record, or one of a later release
+     * @throws MalformedEncodingException if the bytes are not a valid record, or need a later release
      */
     public static SlotMapRecord decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
@@ -40,9 +40,9 @@ public final class RecordCodec {
     }
 
     /**
-     * Looks at what kind of record it is, and no further.
+     * Checks that this release knows the format and the type of a record, without decoding its fields.
      *
-     * @throws LaterReleaseException if only a later release reads it
+     * @throws LaterReleaseException if only a later release can read the record
      */
     public static void requireKnown(byte[] bytes) {
         type(new BinaryInput(bytes));

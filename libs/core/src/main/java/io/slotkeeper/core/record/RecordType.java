@@ -9,10 +9,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The kinds of records and their tags in the encoding. A tag is never used again.
+ * The record types and their tags in the encoding. A tag is never reused.
  *
- * <p>During an upgrade coordinators of two releases share the log, and one that cannot read a record cannot go on. So each kind has a
- * {@link FeatureLevel}, and the leader proposes it only once the cluster has reached that level.
+ * <p>During an upgrade, coordinators of two releases share the log, and a coordinator that cannot read a record cannot
+ * continue. Each type therefore has a {@link FeatureLevel}, and the leader proposes the type only after the cluster has
+ * reached that level.
  */
 public enum RecordType {
     CLUSTER_INITIALIZED(1, ClusterInitialized.class),
@@ -79,7 +80,7 @@ public enum RecordType {
         return BY_CLASS.get(record.getClass());
     }
 
-    /** The {@link FeatureLevel} that the cluster needs before this may be proposed. */
+    /** Returns the {@link FeatureLevel} that the cluster must reach before this type may be proposed. */
     public int level() {
         return level;
     }

@@ -4,9 +4,9 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.List;
 
 /**
- * The lease of a primary counts with replicas that have joined its shard: from now on they may be promoted.
+ * Makes new replicas eligible for promotion, once the lease of their primary lists them as peers.
  *
- * @param shard shard id
+ * @param shard the shard id
  * @param nodes the replicas
  */
 public record ReplicasAdmitted(String shard, List<NodeId> nodes) implements SlotMapRecord {

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Decides how many replicas in time a write needs: the server's own fence of {@code write-safety strict}. A new primary
- * begins with none.
+ * Sets {@code min-replicas-to-write} for a shard. Under {@code write-safety strict}, this setting lets a primary that
+ * is cut off reject writes by itself. A new primary starts with 0.
  *
- * @param shard shard id
- * @param epoch shard epoch that the decision was based on
- * @param required 0 or 1; -1 leaves the setting to whoever runs the nodes
- * @param code stable reason code
- * @param text one sentence
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param epoch the shard epoch that the decision was based on
+ * @param required 0 or 1; -1 leaves the setting to the operator
+ * @param code the stable reason code
+ * @param text a one-sentence explanation
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ReplicasRequired(String shard, long epoch, int required, String code, String text, long atMillis)
         implements SlotMapRecord {
-    /** The setting is left to whoever runs the nodes. */
+    /** Leaves the setting to the operator. */
     public static final int UNMANAGED = -1;
 
     @Override

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A planned shard was verified: its primary accepts writes and its replicas follow it.
+ * Activates a planned shard after verifying that its primary accepts writes and its replicas follow the primary.
  *
- * @param shard shard id
- * @param tookMillis from the plan to the verification
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param tookMillis the time from the plan to the verification
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ShardFormed(String shard, long tookMillis, long atMillis) implements SlotMapRecord {
 

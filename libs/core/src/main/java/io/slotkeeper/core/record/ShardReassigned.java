@@ -12,12 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The slots of a lost shard go to others, without their keys. It keeps its nodes, and is lost until one of them is back.
+ * Assigns the slots of a lost shard to other shards, without their keys. The shard keeps its nodes, and stays lost
+ * until one of them comes back.
  *
  * @param shard the lost shard
- * @param epoch shard epoch that the decision was based on
- * @param targets by shard: what it gets; together all slots of the lost one
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param epoch the shard epoch that the decision was based on
+ * @param targets the slots that each shard receives; together they are all slots of the lost shard
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSet> targets, long atMillis)
         implements SlotMapRecord {
@@ -37,7 +38,7 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.UNKNOWN_SHARD,
-                    "shard " + shard + " or one of " + targets.keySet() + " is gone");
+                    "shard " + shard + " no longer exists, or one of " + targets.keySet() + " is not active");
         }
         SlotSet given = targets.values().stream().reduce(SlotSet.empty(), SlotSet::union);
         if (lost.epoch() != epoch || !given.equals(lost.slots())) {
@@ -69,8 +70,7 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
         }
         maintenance = maintenance.withUntaken(shard, SlotSet.empty()).withoutNeedOfReplicas(shard);
         var delta = state.deltaOf("SHARD_LOST", changed);
-        String text = "All nodes of shard " + shard + " are gone: its "
-                + lost.slots().size() + " slots go to " + String.join(", ", targets.keySet()) + " without their keys.";
+        String text = "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to " + String.join(", ", targets.keySet()) + " without their keys.";
         return ApplyOutcome.changed(
                 state.withMap(delta)
                         .withMaintenance(maintenance)

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The primary of a lost shard, whose slots went to others, is back and claims none of them.
+ * Reactivates a lost shard whose slots were reassigned. Its primary is back and claims none of those slots.
  *
- * @param shard shard id
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ShardRecovered(String shard, long atMillis) implements SlotMapRecord {
 
@@ -26,7 +26,7 @@ public record ShardRecovered(String shard, long atMillis) implements SlotMapReco
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "shard " + shard + " is not lost");
         }
         var delta = state.deltaOf("SHARD_RECOVERED", List.of(lost.withState(ShardState.ACTIVE)));
-        String text = "Shard " + shard + " is back without slots; a rebalance gives it some.";
+        String text = "Shard " + shard + " is back, but has no slots. Run `slotkeeper rebalance` to give it some.";
         return ApplyOutcome.changed(
                 state.withMap(delta).withHistory(atMillis, shard, type(), "SHARD_RECOVERED", text, Map.of()), delta);
     }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A shard without slots leaves the cluster. Its nodes are retired; if it was never formed they are spares as before.
+ * Removes a shard that has no slots. Its nodes are retired, or become spares again if the shard was never formed.
  *
- * @param shard shard id
- * @param code stable reason code
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shard the shard id
+ * @param code the stable reason code
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ShardRemoved(String shard, String code, long atMillis) implements SlotMapRecord {
 
@@ -38,8 +38,7 @@ public record ShardRemoved(String shard, String code, long atMillis) implements 
         }
         SlotMapDelta delta = new SlotMapDelta(state.map().version() + 1, code, List.of(), List.of(shard));
         boolean served = gone.state() != ShardState.FORMING;
-        String text = "Shard " + shard + " has left the cluster; its nodes are "
-                + (served ? "used again only when they are named." : "spares again.");
+        String text = "Shard " + shard + " was removed from the cluster; its nodes are " + (served ? "reused only if a command names them." : "spares again.");
         List<NodeId> nodes = gone.nodes().map(Node::id).toList();
         Membership before = state.maintenance().membership();
         Maintenance maintenance = state.maintenance()

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The placement of a new cluster: which nodes make up which shard, and the slots of each.
+ * Sets the initial layout of a new cluster: the nodes and the slots of each shard.
  *
- * @param shards all shards, in state forming
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param shards all shards, in the state forming
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record ShardsPlanned(List<Shard> shards, long atMillis) implements SlotMapRecord {
     public ShardsPlanned {
         shards = List.copyOf(shards);
         if (shards.stream().anyMatch(shard -> shard.state() != ShardState.FORMING)) {
-            throw new IllegalArgumentException("planned shards are in state forming");
+            throw new IllegalArgumentException("planned shards must be in the state forming");
         }
     }
 
@@ -31,7 +31,7 @@ public record ShardsPlanned(List<Shard> shards, long atMillis) implements SlotMa
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.ALREADY_PLANNED,
-                    "the cluster has its shards since version " + state.map().version());
+                    "the shards are already planned; the slot map is at version " + state.map().version());
         }
         if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
             return ApplyOutcome.rejected(

@@ -5,10 +5,10 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * Another size is wanted of a cluster whose shards are not planned yet.
+ * Changes the desired size of a cluster whose shards are not planned yet.
  *
- * @param settings desired shards and replicas
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param settings the desired numbers of shards and replicas
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record SizeChanged(ClusterSettings settings, long atMillis) implements SlotMapRecord {
 
@@ -23,10 +23,9 @@ public record SizeChanged(ClusterSettings settings, long atMillis) implements Sl
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.ALREADY_PLANNED,
-                    "the cluster has its shards since version " + state.map().version());
+                    "the shards are already planned; the slot map is at version " + state.map().version());
         }
-        String text = "The cluster is to have " + settings.shards() + " shards with " + settings.replicas()
-                + " replicas each instead.";
+        String text = "The cluster is now configured for " + settings.shards() + " shards with " + settings.replicas() + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(state.clusterId(), settings)
                 .withHistory(atMillis, "", type(), "SIZE_CHANGED", text, Map.of()));
     }

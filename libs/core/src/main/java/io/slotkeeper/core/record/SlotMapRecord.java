@@ -1,10 +1,10 @@
 package io.slotkeeper.core.record;
 
 /**
- * One entry of the Raft log. Each kind knows how it changes the state; applying is deterministic, and a record whose
- * expectations no longer hold is rejected without any effect.
+ * An entry of the Raft log. Each record type defines how it changes the state. Applying a record is deterministic, and
+ * a record whose preconditions no longer hold is rejected without any effect.
  *
- * <p>Encoded by {@link RecordCodec}. A kind is never changed once released: a new kind is added beside it.
+ * <p>{@link RecordCodec} encodes the records. A released record type is never changed; add a new type instead.
  */
 public sealed interface SlotMapRecord
         permits ClusterInitialized,
@@ -54,11 +54,12 @@ public sealed interface SlotMapRecord
     }
 
     /**
-     * What it is about: while one is on its way, a leader proposes no other with the same subject, because that would be based on
-     * old state. Not stored.
+     * Returns a key for the part of the state that this record changes. While a proposal is in flight, the leader
+     * proposes no other record with the same subject, because that record would be based on stale state. The subject is
+     * not stored.
      */
     String subject();
 
-    /** Applies this record to the state before it. Pure. */
+    /** Applies this record to the previous state. This is a pure function. */
     ApplyOutcome applyTo(ClusterState state);
 }

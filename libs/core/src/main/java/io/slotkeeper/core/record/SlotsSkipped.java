@@ -6,11 +6,11 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
- * Slots stay where they are because they hold a big key and the operation's policy is to skip such slots.
+ * Leaves slots on their source shard, because they hold a big key and the operation's policy is to skip such slots.
  *
- * @param operation whose slots they are
- * @param move the slots and where they would have gone
- * @param atMillis wall-clock time, milliseconds since 1970
+ * @param operation the id of the operation
+ * @param move the skipped slots, with their source and planned target
+ * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record SlotsSkipped(long operation, SlotMove move, long atMillis) implements SlotMapRecord {
 
@@ -27,7 +27,7 @@ public record SlotsSkipped(long operation, SlotMove move, long atMillis) impleme
         }
         try {
             Operation next = current.withJournal(current.journal().skip(move));
-            String text = "Slots " + move.slots() + " stay in shard " + move.from() + ": they hold big keys.";
+            String text = "Slots " + move.slots() + " stay in shard " + move.from() + " because they hold big keys.";
             return ApplyOutcome.unpublished(state.withOperations(
                             state.operations().replace(next))
                     .withHistory(atMillis, move.from(), type(), "BIG_KEY", text, Map.of("operation", operation)));

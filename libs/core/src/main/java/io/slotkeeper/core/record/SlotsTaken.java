@@ -3,9 +3,9 @@ package io.slotkeeper.core.record;
 import io.slotkeeper.core.slot.SlotSet;
 
 /**
- * A shard's primary owns the slots that the shard was given from a lost one.
+ * Confirms that a shard's primary has claimed the slots that were reassigned to it from a lost shard.
  *
- * @param shard shard id
+ * @param shard the shard id
  */
 public record SlotsTaken(String shard) implements SlotMapRecord {
 

@@ -22,14 +22,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The versioned binary encoding of the whole state, for snapshots of the log. Stateless. */
+/** The versioned binary encoding of the whole state, used for Raft snapshots. Stateless. */
 public final class StateCodec {
     private static final int FORMAT = 1;
-    /** As the first one, and behind it where clients outside reach the nodes. Written only when there is something to tell. */
+    /** Format 1, followed by the external addresses. Written only if a node has such an address. */
     private static final int WITH_OUTSIDE = 2;
-    /** Behind the first one: outside addresses, leases, and what is declared for all nodes. Written only when something was. */
+    /**
+     * Format 1, followed by the external addresses, the lease durations and the managed configuration. Written only if
+     * the managed configuration has ever been changed.
+     */
     private static final int WITH_DECLARED = 3;
-    /** As the third one, and behind it where copies have ended. Written only while slots are being switched. */
+    /** Format 3, followed by the {@link CopyEnd}s. Written only during a cutover. */
     private static final int WITH_COPY_ENDS = 4;
 
     private StateCodec() {}
@@ -57,7 +60,7 @@ public final class StateCodec {
         return out.toByteArray();
     }
 
-    /** The oldest that holds everything. */
+    /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
         if (!state.operations().copyEnds().isEmpty()) {
             return WITH_COPY_ENDS;
@@ -71,7 +74,7 @@ public final class StateCodec {
     /**
      * Decodes a state.
      *
-     * @throws MalformedEncodingException if the bytes are no state, or one of a later release
+     * @throws MalformedEncodingException if the bytes are not a valid state, or need a later release
      */
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
@@ -94,7 +97,10 @@ public final class StateCodec {
                 new Operations(state.operations().all(), state.operations().nextId(), ends));
     }
 
-    /** Leases that differ from the settings stand behind everything else, when there are any. */
+    /**
+     * Reads the lease durations that differ from the configured one. They are optional, and follow the fields read so
+     * far.
+     */
     private static ClusterState withLeases(ClusterState state, BinaryInput in) {
         return in.hasMore() ? state.withMaintenance(state.maintenance().withLeases(in.getNumbers())) : state;
     }
@@ -113,7 +119,7 @@ public final class StateCodec {
         return FieldCodec.read(in, Body.class).toState(clusterId, settings);
     }
 
-    /** What the first release wrote, behind the name and the settings of the cluster. */
+    /** The fields of format 1 that follow the cluster id and the settings. */
     private record Body(
             long version,
             List<Shard> shards,

@@ -5,13 +5,14 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**
- * The target holds no key of a window's slots, and the source sends no client there: from now on, whatever the target holds of
- * them is a copy, and may be deleted until the window is handed over.
+ * Starts the copy phase of a batch. The target holds no keys of the batch's slots, and the source redirects no clients
+ * there. From this record until the handover, every such key on the target is a copy and may be deleted.
  *
- * <p>A window that is being copied already gets another number and begins anew: what was proposed to hand it over is void.
+ * <p>If the batch is already being copied, it gets a new number and starts over. That invalidates any handover that was
+ * proposed for the old number.
  *
- * @param operation whose window it is
- * @param window number of the window
+ * @param operation the id of the operation
+ * @param window the batch number
  */
 public record WindowCopying(long operation, int window) implements SlotMapRecord {
 
@@ -29,7 +30,7 @@ public record WindowCopying(long operation, int window) implements SlotMapRecord
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no window " + window + " that could be copied");
+                    "operation " + operation + " has no batch " + window + " that can be copied");
         }
         return ApplyOutcome.unpublished(state.withOperations(
                 state.operations().replace(current.withJournal(current.journal().copy(window)))));

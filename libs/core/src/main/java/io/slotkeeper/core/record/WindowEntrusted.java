@@ -8,11 +8,12 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.stream.Stream;
 
 /**
- * The nodes may move a window's slots by themselves: atomic slot migration. From now on the target may own them at any moment, so no
- * primary of either shard is replaced before the window has been handed over or is copied instead.
+ * Lets the servers move a batch themselves, by atomic slot migration. From this record on, the target may own the slots
+ * at any moment. The primaries of both shards are therefore not replaced until the batch is handed over or falls back
+ * to copying.
  *
- * @param operation whose window it is
- * @param window number of the window
+ * @param operation the id of the operation
+ * @param window the batch number
  */
 public record WindowEntrusted(long operation, int window) implements SlotMapRecord {
 
@@ -28,7 +29,7 @@ public record WindowEntrusted(long operation, int window) implements SlotMapReco
                 .orElse(null);
         if (current == null) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open window " + window);
+                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open batch " + window);
         }
         SlotMove move = current.journal().window(window).orElseThrow().move();
         if (!Stream.of(move.from(), move.to()).allMatch(shard -> isActive(state, shard))) {

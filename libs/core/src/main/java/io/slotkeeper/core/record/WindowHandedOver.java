@@ -10,13 +10,13 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.List;
 
 /**
- * The target owns the slots of a window from now on: it holds all of their keys. The source and its replicas hold none, or,
- * when they were copied, the same ones: the source then changes none of them any more.
+ * Makes the target the owner of a batch's slots. The target holds all of their keys. The source and its replicas hold
+ * either none of the keys or, if the batch was copied, identical keys that the source no longer modifies.
  *
- * @param operation whose window it is
- * @param window number of the window
- * @param keys keys that were moved
- * @param bytes their size as it was measured in memory
+ * @param operation the id of the operation
+ * @param window the batch number
+ * @param keys the number of keys that were moved
+ * @param bytes the measured memory usage of those keys
  */
 public record WindowHandedOver(long operation, int window, long keys, long bytes) implements SlotMapRecord {
 
@@ -32,22 +32,22 @@ public record WindowHandedOver(long operation, int window, long keys, long bytes
                 .orElse(null);
         if (current == null) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open window " + window);
+                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open batch " + window);
         }
         SlotMove move = current.journal().window(window).orElseThrow().move();
         Shard from = state.map().shard(move.from()).orElseThrow();
         Shard to = state.map().shard(move.to()).orElseThrow();
         if (from.state() != ShardState.ACTIVE || to.state() != ShardState.ACTIVE) {
-            // What a promotion was told of the slots must stay true until it has ended.
+            // A promotion in progress relies on the slot ownership in its command, so that ownership must not change.
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "shard " + from.id() + " or " + to.id() + " is not active");
         }
         if (!from.slots().union(to.slots()).containsAll(move.slots())) {
-            // The source was lost meanwhile, and a third shard got them.
+            // The source shard was lost in the meantime, and its slots were reassigned to a third shard.
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "slots " + move.slots() + " are not of shard " + from.id() + " any more");
+                    "slots " + move.slots() + " no longer belong to shard " + from.id());
         }
         Operations next =
                 state.operations().replace(current.withJournal(current.journal().handOver(window, keys, bytes)));

@@ -7,10 +7,10 @@ import io.slotkeeper.core.protocol.HistoryPoint;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**
- * The handover of a window whose keys were copied, with its {@link CopyEnd}.
+ * Hands over a batch whose keys were copied, and records its {@link CopyEnd}.
  *
- * @param handover all that the first release records
- * @param place where the target's history was when it had all keys
+ * @param handover the handover itself, which is all that release 0.1.0 records
+ * @param place the target's replication position at the moment when it had all keys
  */
 public record WindowSwitched(WindowHandedOver handover, HistoryPoint place) implements SlotMapRecord {
 
@@ -28,7 +28,7 @@ public record WindowSwitched(WindowHandedOver handover, HistoryPoint place) impl
                 .orElse(null);
         if (current == null) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " copies no window " + window);
+                    state, RejectReason.STALE_OPERATION, "operation " + operation + " is not copying batch " + window);
         }
         String target = current.journal().window(window).orElseThrow().move().to();
         CopyEnd end = new CopyEnd(

@@ -7,12 +7,12 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.function.Predicate;
 
 /**
- * The slots of a window are taken back by the source, since no key has been moved, keys were copied only, or somebody has moved
- * slots by other means; or go on to the target after all.
+ * Starts the rollback of a batch, or cancels that rollback so that the slots move to the target after all. The source
+ * takes the slots back if no key has moved, if keys were only copied, or if slots were moved outside Slotkeeper.
  *
- * @param operation whose window it is
- * @param window number of the window
- * @param back they are taken back
+ * @param operation the id of the operation
+ * @param window the batch number
+ * @param back true to roll the batch back, false to continue its migration
  */
 public record WindowTurned(long operation, int window, boolean back) implements SlotMapRecord {
 
@@ -30,7 +30,7 @@ public record WindowTurned(long operation, int window, boolean back) implements 
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no window " + window + " that could be turned");
+                    "operation " + operation + " has no batch " + window + " that can change direction");
         }
         MoveJournal journal = current.journal();
         MoveJournal next = back ? journal.takeBack(window) : journal.goOn(window);

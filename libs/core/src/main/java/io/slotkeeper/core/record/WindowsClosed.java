@@ -7,11 +7,12 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.List;
 
 /**
- * No node holds a mark for the slots of these windows any more, and all know their owner: the target, or the source when
- * the slots were taken back. Those wait anew, unless the operation is being aborted.
+ * Closes batches. No node has their slots in the IMPORTING or MIGRATING state any more, and all nodes know the owner:
+ * the target, or the source after a rollback. Slots that were rolled back become pending again, unless the operation is
+ * being aborted.
  *
- * @param operation whose windows they are
- * @param windows their numbers
+ * @param operation the id of the operation
+ * @param windows the batch numbers
  */
 public record WindowsClosed(long operation, List<Integer> windows) implements SlotMapRecord {
     public WindowsClosed {
@@ -30,7 +31,7 @@ public record WindowsClosed(long operation, List<Integer> windows) implements Sl
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no windows " + windows + " that could be closed");
+                    "operation " + operation + " has no batches " + windows + " that can be closed");
         }
         Operations next = state.operations()
                 .replace(current.withJournal(

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The intent to move some slots, committed before any node is told to mark one.
+ * Opens slot batches. The leader commits this record before it puts any of the slots into the IMPORTING or MIGRATING
+ * state.
  *
- * @param operation whose slots they are
- * @param firstWindow number of the first of the windows: the next one of the operation
- * @param moves one for each window, of slots that wait in the operation
+ * @param operation the id of the operation
+ * @param firstWindow the number of the first batch, which must be the operation's next batch number
+ * @param moves one migration for each batch; its slots must be pending in the operation
  */
 public record WindowsOpened(long operation, int firstWindow, List<SlotMove> moves) implements SlotMapRecord {
     public WindowsOpened {
@@ -36,11 +37,11 @@ public record WindowsOpened(long operation, int firstWindow, List<SlotMove> move
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "operation " + operation + " does not run, or has opened window " + firstWindow + " already");
+                    "operation " + operation + " is not running, or has already opened batch " + firstWindow);
         }
         if (!moves.stream().allMatch(move -> isOwned(state, move))) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by the shard that it is to leave");
+                    state, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by its source shard");
         }
         try {
             Operations next = state.operations()

@@ -3,10 +3,10 @@ package io.slotkeeper.core.request;
 import java.util.Objects;
 
 /**
- * A wish about who acts on the nodes.
+ * A request to change the management mode.
  *
- * @param wish what is wanted
- * @param dryRun only tell what would be done
+ * @param wish the requested action
+ * @param dryRun only report what would be done
  */
 public record CustodyRequest(CustodyWish wish, boolean dryRun) implements Request<CustodyResult> {
     public CustodyRequest {

@@ -2,12 +2,12 @@ package io.slotkeeper.core.request;
 
 import java.util.Objects;
 
-/** What comes of a {@link CustodyWish}. */
+/** The result of a {@link CustodyWish}. */
 public sealed interface CustodyResult extends Result permits CustodyResult.Told, Result.Refused {
     /**
-     * It is committed, or would be.
+     * The change is committed or, in a dry run, would be accepted.
      *
-     * @param text what is done, shard by shard or node by node
+     * @param text a description of the changes, for each shard or node
      */
     record Told(String text) implements CustodyResult {
         public Told {

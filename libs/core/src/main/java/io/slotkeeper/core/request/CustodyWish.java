@@ -2,16 +2,16 @@ package io.slotkeeper.core.request;
 
 import java.util.Locale;
 
-/** What somebody wants Slotkeeper to be to the nodes. */
+/** A change of the management mode that the operator can request. */
 public enum CustodyWish {
-    /** Publish what they do, and act on nothing. */
+    /** Publishes the topology of the nodes without changing anything. */
     OBSERVE,
-    /** Take a running cluster over. */
+    /** Takes over the management of a running cluster. */
     ADOPT,
-    /** Hand it back to its own failover. */
+    /** Returns the cluster to the built-in failover of Redis Cluster. */
     RELEASE;
 
-    /** The name in the interfaces. */
+    /** Returns the name used in the APIs. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

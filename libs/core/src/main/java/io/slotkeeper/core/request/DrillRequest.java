@@ -4,16 +4,16 @@ import io.slotkeeper.core.protocol.DrillFault;
 import java.util.Objects;
 
 /**
- * A person asks for a fault.
+ * A request to inject a fault.
  *
- * @param fault which
- * @param target as given, not checked yet: node id or agent name, or shard id; empty when the fault is the leader's
- * @param forMillis how long a node hangs, 100 to 60000; of no meaning for other faults
- * @param dryRun only find out whether it would be done
+ * @param fault the fault to inject
+ * @param target a node id, agent name or shard id, not validated yet; empty if the fault targets the leader
+ * @param forMillis how long a node hangs, 100 to 60000; ignored for other faults
+ * @param dryRun only check whether the fault would be injected
  */
 public record DrillRequest(DrillFault fault, String target, long forMillis, boolean dryRun)
         implements Request<DrillResult> {
-    /** Default of {@link #forMillis()}. */
+    /** The default of {@link #forMillis()}. */
     public static final long DEFAULT_FOR_MILLIS = 5000;
 
     public DrillRequest {
@@ -27,7 +27,7 @@ public record DrillRequest(DrillFault fault, String target, long forMillis, bool
                     target.isEmpty()
                             ? "a drill of " + fault + " needs a "
                                     + (fault.target() == DrillFault.Target.NODE ? "node" : "shard")
-                            : "a drill of " + fault + " is the leader's; it takes no node and no shard");
+                            : "a drill of " + fault + " targets the leader; it takes no node and no shard");
         }
     }
 }

@@ -2,14 +2,14 @@ package io.slotkeeper.core.request;
 
 import io.slotkeeper.core.protocol.DrillFault;
 
-/** What became of a {@link DrillRequest}. */
+/** The result of a {@link DrillRequest}. */
 public sealed interface DrillResult extends Result permits DrillResult.Begun, Result.Refused {
     /**
-     * The fault is made, or a dry run found nothing in its way. A switchover has only been started.
+     * The fault was injected, or a dry run found no obstacle. A switchover has only been started at this point.
      *
-     * @param fault which
-     * @param text what is done, in one sentence; the same stands in the history
-     * @param dryRun nothing was done
+     * @param fault the fault
+     * @param text a one-sentence description, which also appears in the history
+     * @param dryRun true if nothing was done
      */
     record Begun(DrillFault fault, String text, boolean dryRun) implements DrillResult {}
 }

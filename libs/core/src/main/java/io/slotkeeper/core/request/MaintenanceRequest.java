@@ -4,17 +4,20 @@ import io.slotkeeper.core.record.Maintenance;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A person or program asks for something beside the slot map. */
+/**
+ * A maintenance request: a pause, a drain, the reassignment of a lost shard's slots, or a change to the managed
+ * configuration.
+ */
 public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     /**
-     * Pause automatic failovers and repairs. Leases, registrations and what is requested go on.
+     * Pauses automatic failovers and repairs. Leases, registrations and explicit requests are not affected.
      *
-     * @param shard shard id as given, not checked yet; {@link Maintenance#CLUSTER} for all
-     * @param forMillis how long, 1000 to 86400000
-     * @param reason for people, at most 200 characters; may be empty
+     * @param shard the shard id, not validated yet; {@link Maintenance#CLUSTER} for all shards
+     * @param forMillis the duration, 1000 to 86400000
+     * @param reason a free-text reason of at most 200 characters; may be empty
      */
     record Pause(String shard, long forMillis, String reason) implements MaintenanceRequest {
-        /** Default of {@link #forMillis()}: ten minutes. */
+        /** The default of {@link #forMillis()}: ten minutes. */
         public static final long DEFAULT_MILLIS = 600_000;
 
         private static final long LEAST_MILLIS = 1000;
@@ -35,9 +38,9 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
-     * End a pause.
+     * Ends a maintenance pause.
      *
-     * @param shard as in {@link Pause}
+     * @param shard the shard id, as in {@link Pause}
      */
     record Resume(String shard) implements MaintenanceRequest {
         public Resume {
@@ -46,11 +49,12 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
-     * Make a node safe to stop: another node becomes primary in its place, and it is not promoted until it has restarted.
+     * Makes a node safe to stop. If the node is a primary, another node takes over. The node is not promoted until it
+     * has restarted.
      *
-     * @param node node id or agent name as given, not checked yet
-     * @param timeoutMillis as in {@link PromotionRequest}
-     * @param dryRun only say whether it can be done
+     * @param node a node id or agent name, not validated yet
+     * @param timeoutMillis the switchover timeout, as in {@link PromotionRequest}
+     * @param dryRun only check whether the node can be drained
      */
     record Drain(String node, long timeoutMillis, boolean dryRun) implements MaintenanceRequest {
         public Drain {
@@ -60,10 +64,11 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
-     * Give the slots of a shard to others although its keys are gone: no node of it will come back with them.
+     * Assigns the slots of a shard to other shards without their keys. The operator uses it when no node of the shard
+     * will come back with the data.
      *
-     * @param shard shard id as given, not checked yet
-     * @param dryRun only say what would be done
+     * @param shard the shard id, not validated yet
+     * @param dryRun only report what would be done
      */
     record Reassign(String shard, boolean dryRun) implements MaintenanceRequest {
         public Reassign {
@@ -72,9 +77,9 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
-     * The node may be promoted again, without a restart.
+     * Cancels a drain, so that the node can be promoted again without a restart.
      *
-     * @param node as in {@link Drain}
+     * @param node a node id or agent name, as in {@link Drain}
      */
     record Undrain(String node) implements MaintenanceRequest {
         public Undrain {
@@ -83,12 +88,13 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
-     * Have an ACL user or a setting the same on all nodes, or do so no more.
+     * Sets an ACL user, a setting or a function library on all nodes, or stops managing it.
      *
-     * @param name with its kind, as in {@link io.slotkeeper.core.protocol.Declared}; not checked yet
-     * @param value a setting's value, or the rules of a user as {@code ACL SETUSER} takes them, passwords as hashes only; absent to end it
-     * @param keepPasswords whether a user's present passwords stay valid beside new ones
-     * @param force declare a setting even if nodes would evict keys or refuse writes
+     * @param name the name with its kind prefix, as in {@link io.slotkeeper.core.protocol.Declared}; not validated yet
+     * @param value the new value; absent to remove the entry. For a user, it holds the rules for {@code ACL SETUSER},
+     *     with passwords only as hashes
+     * @param keepPasswords whether the user's current passwords stay valid in addition to the new ones
+     * @param force apply a setting even if nodes would evict keys or reject writes
      * @param dryRun only run the checks
      */
     record Declare(String name, Optional<String> value, boolean keepPasswords, boolean force, boolean dryRun)
@@ -98,12 +104,12 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
             Objects.requireNonNull(value);
         }
 
-        /** A change that is not forced. */
+        /** Creates a change that is neither forced nor a dry run. */
         public Declare(String name, Optional<String> value, boolean keepPasswords) {
             this(name, value, keepPasswords, false, false);
         }
 
-        /** Without the value: it may hold the hash of a password. */
+        /** Omits the value, which may contain a password hash. */
         @Override
         public String toString() {
             return "Declare[name=" + name + "]";

@@ -3,15 +3,15 @@ package io.slotkeeper.core.request;
 import io.slotkeeper.core.map.NodeId;
 import java.util.Optional;
 
-/** What became of an {@link MaintenanceRequest}. */
+/** The result of a {@link MaintenanceRequest}. */
 public sealed interface MaintenanceResult extends Result permits MaintenanceResult.Done, Result.Refused {
     /**
-     * It is done.
+     * The request was carried out.
      *
-     * @param shard whose pause, or the node's; empty for all shards, or a node without one
+     * @param shard the shard of the pause or of the node; empty for all shards, or for a node that is in no shard
      * @param node the drained node
-     * @param leftMillis of a pause; 0 otherwise
-     * @param text one sentence for people
+     * @param leftMillis the remaining time of a pause; otherwise 0
+     * @param text a one-sentence description for the operator
      */
     record Done(String shard, Optional<NodeId> node, long leftMillis, String text) implements MaintenanceResult {}
 }

@@ -13,17 +13,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** How requests for operations and their results travel between coordinators of one release. Stateless. */
+/** Encodes operation requests and their results for forwarding between coordinators of the same release. Stateless. */
 public final class OperationCodec {
     private static final int START = 1;
     private static final int STEER = 2;
     private static final int ACCEPTED = 1;
     private static final int PLANNED = 2;
     private static final int REFUSED = 3;
-    /** Among the figures of a move. */
+    /** The name of the target's free memory among the stats of a migration. */
     private static final String MEMORY_LEFT = "memoryLeft";
 
-    /** Prefix of an obstacle among the figures of the first move, where earlier releases ignore it. The value is its position. */
+    /**
+     * The name prefix of an obstacle among the stats of the first migration, where earlier releases ignore it. The
+     * value is the obstacle's index.
+     */
     private static final String OBSTACLE = "obstacle\n";
 
     private OperationCodec() {}
@@ -35,9 +38,9 @@ public final class OperationCodec {
     }
 
     /**
-     * Reads what {@link #encode(OperationRequest)} wrote.
+     * Decodes a request that {@link #encode(OperationRequest)} wrote.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no request
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid request
      */
     public static OperationRequest decodeRequest(byte[] bytes) {
         return new BinaryInput(bytes)
@@ -46,7 +49,7 @@ public final class OperationCodec {
                         : FieldCodec.read(in, OperationRequest.Steer.class));
     }
 
-    /** Figures are never empty: no figures stand for an unknown weight. */
+    /** Writes an unknown size as empty stats. The stats of a known size are never empty. */
     private static void writeWeights(BinaryOutput out, OperationResult.Planned planned) {
         List<Map<String, Long>> weights = new ArrayList<>();
         for (int i = 0; i < planned.weights().size(); i++) {
@@ -110,9 +113,9 @@ public final class OperationCodec {
     }
 
     /**
-     * Reads what {@link #encode(OperationResult)} wrote.
+     * Decodes a result that {@link #encode(OperationResult)} wrote.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are no result
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid result
      */
     public static OperationResult decodeResult(byte[] bytes) {
         return new BinaryInput(bytes).getWhole(in -> switch (in.getByte()) {

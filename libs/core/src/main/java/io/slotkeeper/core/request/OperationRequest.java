@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** What somebody asks of the operations. */
+/** A request to start or control an operation. */
 public sealed interface OperationRequest extends Request<OperationResult> {
     /**
-     * Begin an operation.
+     * Starts an operation.
      *
-     * @param kind what it is for
-     * @param slots which slots, for {@link OperationKind#MOVE}; empty else
-     * @param shard where the slots go to, or the shard that gives its own away; empty for a rebalance, and for a dry run that only
-     *     weighs slots
-     * @param placement how slots are spread when they can go to several shards
-     * @param weights by shard, 1 for a shard that is not named
-     * @param nodes agents or node ids of the nodes of a new shard, its primary first; empty for any spares
-     * @param settings how gently to move
-     * @param dryRun only plan it
+     * @param kind the type of the operation
+     * @param slots the slots to migrate for {@link OperationKind#MOVE}; otherwise empty
+     * @param shard the target shard, or the shard that gives up its slots; empty for a rebalance, and for a dry run
+     *     that only measures slots
+     * @param placement how slots are distributed when several shards can receive them
+     * @param weights the weight of each shard; a shard that is not listed has weight 1
+     * @param nodes the agent names or node ids for a new shard, primary first; empty to use any spares
+     * @param settings the throttle and the big-key policy
+     * @param dryRun only plan the operation
      */
     record Start(
             OperationKind kind,
@@ -44,7 +44,7 @@ public sealed interface OperationRequest extends Request<OperationResult> {
             Objects.requireNonNull(settings);
         }
 
-        /** Asks what slots hold, without a thought of moving them. */
+        /** Creates a dry run that only measures the size of the slots. */
         public static Start weighing(SlotSet slots) {
             return new Start(
                     OperationKind.MOVE,
@@ -57,18 +57,18 @@ public sealed interface OperationRequest extends Request<OperationResult> {
                     true);
         }
 
-        /** Whether nothing is to be moved, but weighed. */
+        /** Returns whether this request only measures the size of the slots. */
         public boolean isWeighing() {
             return kind == OperationKind.MOVE && dryRun && shard.isEmpty();
         }
     }
 
     /**
-     * Steer an operation that is under way.
+     * Controls an operation in progress.
      *
-     * @param id which one
-     * @param action what to do
-     * @param keysPerSecond for {@link Action#THROTTLE}: most keys in a second, 0 for as many as possible
+     * @param id the id of the operation
+     * @param action the action to apply
+     * @param keysPerSecond for {@link Action#THROTTLE}: the maximum number of keys per second, or 0 for no limit
      */
     record Steer(long id, Action action, long keysPerSecond) implements OperationRequest {
         public Steer {
@@ -77,15 +77,15 @@ public sealed interface OperationRequest extends Request<OperationResult> {
         }
     }
 
-    /** What can be done to an operation. */
+    /** The actions that control an operation. */
     enum Action {
-        /** Open windows are finished, then nothing goes on. */
+        /** Finishes the open batches, and then stops until the operation is resumed. */
         PAUSE,
-        /** A paused operation goes on. */
+        /** Continues a paused operation. */
         RESUME,
-        /** Move faster or slower. */
+        /** Changes the rate limit. */
         THROTTLE,
-        /** Open windows are finished or taken back, the rest stays where it is. */
+        /** Finishes or rolls back the open batches. All other slots stay where they are. */
         ABORT
     }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What comes of an {@link OperationRequest}. */
+/** The result of an {@link OperationRequest}. */
 public sealed interface OperationResult extends Result
         permits OperationResult.Accepted, OperationResult.Planned, Result.Refused {
-    /** It is committed. */
+    /** The request is committed. */
     record Accepted(Operation operation) implements OperationResult {
         public Accepted {
             Objects.requireNonNull(operation);
@@ -22,11 +22,13 @@ public sealed interface OperationResult extends Result
     }
 
     /**
-     * A dry run: what would be done.
+     * The result of a dry run.
      *
-     * @param weights what the slots of each of the plan's moves hold now; empty where no node said so in time
-     * @param memoryLeft bytes that the target of each move can take in; empty where it has no limit, or did not say so in time
-     * @param obstacles what would stop the operation, apart from a lack of memory
+     * @param weights the current size of the slots of each migration in the plan; empty where no node reported it in
+     *     time
+     * @param memoryLeft the free memory of each migration's target, in bytes; empty where the target has no limit, or
+     *     did not report in time
+     * @param obstacles the problems that would stop the operation, other than a lack of memory
      */
     record Planned(
             OperationPlan plan,
@@ -41,12 +43,12 @@ public sealed interface OperationResult extends Result
             obstacles = List.copyOf(obstacles);
         }
 
-        /** Without obstacles. */
+        /** Creates a result without obstacles. */
         public Planned(OperationPlan plan, List<Optional<ScanFigures>> weights, List<OptionalLong> memoryLeft) {
             this(plan, weights, memoryLeft, List.of());
         }
 
-        /** The shards that would get more than they have room for, each with a sentence. */
+        /** Returns a warning for each target shard that would receive more data than it has memory for. */
         public Map<String, String> tooLarge() {
             Map<String, Long> coming = new TreeMap<>();
             Map<String, Long> left = new TreeMap<>();
@@ -60,8 +62,7 @@ public sealed interface OperationResult extends Result
                 if (coming.get(shard) > bytes) {
                     tooLarge.put(
                             shard,
-                            "Shard " + shard + " would get " + coming.get(shard) + " bytes and has room for " + bytes
-                                    + ": the operation would pause there. Raise its maxmemory first, or free memory.");
+                            "Shard " + shard + " would receive " + coming.get(shard) + " bytes but has room for only " + bytes + ", so the operation would pause. Raise its maxmemory or free memory first.");
                 }
             });
             return tooLarge;

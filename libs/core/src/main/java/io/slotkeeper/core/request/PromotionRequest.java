@@ -5,17 +5,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A person or program asks for another primary.
+ * A request to promote a replica.
  *
- * @param kind switchover (loses no acknowledged write) or failover (promotes at once)
- * @param shard shard id as given, not checked yet
- * @param to node id or agent name of the replica to promote, not checked yet; empty lets the ranking choose
- * @param timeoutMillis switchover: how long writes may stay paused before everything is undone
- * @param dryRun only say who would be promoted, and what that costs
+ * @param kind a switchover, which loses no acknowledged write, or a failover, which promotes at once
+ * @param shard the shard id, not validated yet
+ * @param to the node id or agent name of the replica to promote, not validated yet; empty to promote the best-ranked
+ *     replica
+ * @param timeoutMillis for a switchover: how long writes may stay paused before the switchover is rolled back
+ * @param dryRun only report which replica would be promoted, and the expected data loss
  */
 public record PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun)
         implements Request<PromotionResult> {
-    /** Default of {@link #timeoutMillis()}. */
+    /** The default of {@link #timeoutMillis()}. */
     public static final long DEFAULT_TIMEOUT_MILLIS = 2000;
 
     public PromotionRequest {
@@ -25,7 +26,7 @@ public record PromotionRequest(ElectionKind kind, String shard, Optional<String>
         checkTimeout(timeoutMillis);
     }
 
-    /** One that is meant. */
+    /** Creates a request that is not a dry run. */
     public PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis) {
         this(kind, shard, to, timeoutMillis, false);
     }

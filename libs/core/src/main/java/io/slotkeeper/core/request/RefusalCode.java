@@ -1,6 +1,6 @@
 package io.slotkeeper.core.request;
 
-/** Why a request was refused. The names are stable: they stand in the REST and event-bus interfaces. */
+/** The reason why a request was refused. The names are stable, because they are part of the REST and event-bus APIs. */
 public enum RefusalCode {
     UNKNOWN_SHARD(404),
     UNKNOWN_NODE(404),
@@ -49,7 +49,7 @@ public enum RefusalCode {
         this.httpStatus = httpStatus;
     }
 
-    /** The status of the REST problem document. */
+    /** Returns the HTTP status of the REST problem document. */
     public int httpStatus() {
         return httpStatus;
     }

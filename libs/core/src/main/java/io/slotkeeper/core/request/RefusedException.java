@@ -1,6 +1,8 @@
 package io.slotkeeper.core.request;
 
-/** A request cannot be met; nothing was changed. The message names the input, the rule and the remedy. */
+/**
+ * Thrown when a request is refused; nothing was changed. The message names the input, the violated rule and the remedy.
+ */
 public final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +13,7 @@ public final class RefusedException extends RuntimeException {
         this.code = code;
     }
 
-    /** The stable code. */
+    /** Returns the stable reason code. */
     public RefusalCode code() {
         return code;
     }

@@ -1,9 +1,10 @@
 package io.slotkeeper.core.request;
 
 /**
- * What people and programs may ask of the leader. It is answered exactly once; what cannot be done is {@link Result.Refused}.
+ * A request from an operator or a program to the leader. Each request is answered exactly once, with
+ * {@link Result.Refused} if it cannot be carried out.
  *
- * @param <A> what comes of it
+ * @param <A> the type of the result
  */
 public sealed interface Request<A extends Result>
         permits CustodyRequest, DrillRequest, MaintenanceRequest, OperationRequest, PromotionRequest {}

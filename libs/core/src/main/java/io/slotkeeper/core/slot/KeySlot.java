@@ -5,26 +5,26 @@ import java.nio.charset.StandardCharsets;
 /**
  * Maps keys to hash slots exactly as Redis Cluster does: CRC16-XMODEM of the key, or of its hash tag, modulo 16384.
  *
- * <p>The hash tag is what stands between the first <code>{</code> and the first <code>}</code> after it; when that is
- * empty, or either brace is missing, the whole key counts. Keys are bytes, not characters. Source: the Redis Cluster
+ * <p>The hash tag is the part between the first <code>{</code> and the first <code>}</code> after it. If that part is
+ * empty, or either brace is missing, the whole key is hashed. Keys are bytes, not characters. Source: the Redis Cluster
  * specification, "Key distribution model" and "Hash tags".
  *
- * <p>Stateless and safe for any thread.
+ * <p>Stateless and thread-safe.
  */
 public final class KeySlot {
     /** Number of hash slots of a Redis Cluster. */
     public static final int SLOTS = 16384;
 
     private static final int POLYNOMIAL = 0x1021;
-    /** Bytes that one round of the sliced loop takes. */
+    /** Number of bytes that one iteration of the slicing-by-8 loop consumes. */
     private static final int SLICE = 8;
-    /** {@code TABLES[256 * k + b]}: checksum of byte {@code b} followed by {@code k} zero bytes. */
+    /** {@code TABLES[256 * k + b]} is the checksum of byte {@code b} followed by {@code k} zero bytes. */
     private static final char[] TABLES = tables();
 
     private KeySlot() {}
 
     /**
-     * The slot of a key given as text, which is encoded as UTF-8.
+     * Returns the slot of a key, which is encoded as UTF-8 first.
      *
      * @return 0 to 16383
      */
@@ -33,7 +33,7 @@ public final class KeySlot {
     }
 
     /**
-     * The slot of a key.
+     * Returns the slot of a key.
      *
      * @return 0 to 16383
      */
@@ -58,8 +58,8 @@ public final class KeySlot {
     }
 
     /**
-     * Eight bytes a round: a checksum is linear, so that of eight bytes is the sum of each byte's own, shifted by the bytes
-     * that follow it ("slicing-by-8", Kounavis and Berry 2005).
+     * Computes the CRC eight bytes at a time ("slicing-by-8", Kounavis and Berry 2005). A CRC is linear, so the CRC of
+     * eight bytes is the XOR of the CRC of each byte, shifted by the number of bytes that follow it.
      */
     private static int crc16(byte[] b, int from, int to) {
         int crc = 0;

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.slot;
 
 /**
- * A run of consecutive slots, both ends included.
+ * A range of consecutive slots. Both ends are inclusive.
  *
  * @param first 0 to 16383
- * @param last 0 to 16383, not before {@code first}
+ * @param last 0 to 16383, and not less than {@code first}
  */
 public record SlotRange(int first, int last) {
     public SlotRange {
@@ -16,15 +16,15 @@ public record SlotRange(int first, int last) {
         }
     }
 
-    /** The range of one slot. */
+    /** Returns the range that contains only this slot. */
     public static SlotRange of(int slot) {
         return new SlotRange(slot, slot);
     }
 
     /**
-     * Parses {@code "7"} or {@code "0-5460"}.
+     * Parses a slot such as {@code "7"} or a range such as {@code "0-5460"}.
      *
-     * @throws IllegalArgumentException if the text is not a range of slots
+     * @throws IllegalArgumentException if the text is not a slot range
      */
     public static SlotRange parse(String text) {
         int dash = text.indexOf('-');
@@ -39,16 +39,16 @@ public record SlotRange(int first, int last) {
         }
     }
 
-    /** Number of slots, at least 1. */
+    /** Returns the number of slots, which is at least 1. */
     public int size() {
         return last - first + 1;
     }
 
     /**
-     * Checks that a number is a slot.
+     * Checks that a number is a valid slot.
      *
      * @return the slot
-     * @throws IllegalArgumentException if it is not within 0 to 16383
+     * @throws IllegalArgumentException if the number is not within 0 to 16383
      */
     public static int checkSlot(int slot) {
         if (slot < 0 || slot >= KeySlot.SLOTS) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** An immutable set of slots. Safe for any thread. */
+/** An immutable, thread-safe set of slots. */
 public final class SlotSet {
     private static final SlotSet EMPTY = new SlotSet(new BitSet());
     private static final SlotSet ALL = of(new SlotRange(0, KeySlot.SLOTS - 1));
@@ -23,7 +23,7 @@ public final class SlotSet {
         return EMPTY;
     }
 
-    /** All 16384 slots. */
+    /** Returns the set of all 16384 slots. */
     public static SlotSet all() {
         return ALL;
     }
@@ -32,7 +32,7 @@ public final class SlotSet {
         return of(Arrays.asList(ranges));
     }
 
-    /** The union of the ranges, which may overlap. */
+    /** Returns the union of the ranges, which may overlap. */
     public static SlotSet of(Collection<SlotRange> ranges) {
         BitSet bits = new BitSet();
         for (SlotRange range : ranges) {
@@ -41,7 +41,7 @@ public final class SlotSet {
         return new SlotSet(bits);
     }
 
-    /** The set of the slots of a stream, which may repeat some. */
+    /** Returns the set of the slots in a stream, which may contain duplicates. */
     public static SlotSet ofSlots(IntStream slots) {
         BitSet bits = new BitSet();
         slots.forEach(slot -> bits.set(SlotRange.checkSlot(slot)));
@@ -49,7 +49,7 @@ public final class SlotSet {
     }
 
     /**
-     * Parses what {@link #toString()} prints: ranges joined by commas or spaces, or nothing for the empty set.
+     * Parses the format of {@link #toString()}: ranges separated by commas or spaces. Blank text is the empty set.
      *
      * @throws IllegalArgumentException if the text is not a list of slot ranges
      */
@@ -70,12 +70,12 @@ public final class SlotSet {
         return bits.isEmpty();
     }
 
-    /** Number of slots, 0 to 16384. */
+    /** Returns the number of slots, 0 to 16384. */
     public int size() {
         return bits.cardinality();
     }
 
-    /** The lowest slot, or -1 when the set is empty. */
+    /** Returns the lowest slot, or -1 if the set is empty. */
     public int first() {
         return bits.nextSetBit(0);
     }
@@ -122,12 +122,12 @@ public final class SlotSet {
         return new SlotSet(result);
     }
 
-    /** The slots in ascending order. */
+    /** Returns the slots in ascending order. */
     public IntStream stream() {
         return bits.stream();
     }
 
-    /** The fewest ranges that make up this set, in ascending order. */
+    /** Returns the shortest list of ranges that covers exactly this set, in ascending order. */
     public List<SlotRange> ranges() {
         List<SlotRange> ranges = new ArrayList<>();
         for (int first = bits.nextSetBit(0); first >= 0; ) {
