@@ -10,24 +10,24 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 
-/** One agent: starts, stops, and tells when the coordinator does not want it. Safe for any thread. */
+/** Starts and stops one agent, and signals when the coordinator dismisses the agent. Thread-safe. */
 public final class Agent {
     private final Vertx vertx;
     private final AgentVerticle verticle;
     private final Promise<Dismissal> dismissed = Promise.promise();
     private volatile Optional<String> deployment = Optional.empty();
 
-    /** With a registry of its own. */
+    /** Creates an agent with its own Prometheus registry. */
     public Agent(Vertx vertx, Lines lines, AgentOptions options) {
         this(vertx, lines, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }
 
     /**
-     * Nothing is started yet.
+     * Creates an agent without starting it.
      *
      * @param vertx runs the agent; the caller closes it
-     * @param lines carry reports, leases and commands
-     * @param registry where the agent's meters go; {@code /metrics} needs a {@link PrometheusMeterRegistry}
+     * @param lines the coordinator connections, which carry heartbeats, leases and commands
+     * @param registry receives the agent's meters; {@code /metrics} needs a {@link PrometheusMeterRegistry}
      */
     public Agent(Vertx vertx, Lines lines, AgentOptions options, MeterRegistry registry) {
         this.vertx = vertx;
@@ -35,9 +35,9 @@ public final class Agent {
     }
 
     /**
-     * Starts to watch, report and take commands. The node need not be there yet.
+     * Starts probing the node, sending heartbeats and accepting commands. The node does not have to be running yet.
      *
-     * @return done when commands can arrive; fails when the HTTP port is taken
+     * @return a future that completes when the agent accepts commands, and fails if the HTTP port is in use
      */
     public Future<Void> start() {
         return vertx.deployVerticle(verticle)
@@ -45,22 +45,25 @@ public final class Agent {
                 .mapEmpty();
     }
 
-    /** Stops everything and leaves the node as it is. */
+    /** Stops the agent without changing the node. */
     public Future<Void> stop() {
         return deployment.map(vertx::undeploy).orElse(Future.succeededFuture());
     }
 
-    /** Completes when the coordinator has dismissed this agent; the process should then end with an exit code. */
+    /**
+     * Returns a future that completes when the coordinator dismisses this agent. The process should then exit with an
+     * exit code.
+     */
     public Future<Dismissal> dismissed() {
         return dismissed.future();
     }
 
-    /** Who this agent is; the bus port is a guess until the node has answered. */
+    /** Returns the agent's identity. The cluster bus port is a guess until the node has replied. */
     public AgentIdentity identity() {
         return verticle.identity();
     }
 
-    /** Gives the node the settings back that it had before the agent changed them. Runs on any thread. */
+    /** Restores the node settings that the agent has changed. May be called from any thread. */
     public Future<Void> restoreSettings() {
         return verticle.restoreSettings();
     }

@@ -7,14 +7,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Where an agent listens, and to whom.
+ * The ports on which an agent listens, and their access control.
  *
- * @param host address to bind to, where the agents of other nodes of the shard and the nodes themselves reach this one
- * @param healthPort health and metrics, over HTTP; 0 for none
- * @param endorsementPort questions of the shard's other agents; 0 for any free one
- * @param importPort keys that come in one by one; 0 for any free one
- * @param access who may read the metrics
- * @param identity by which agents know each other; absent: whoever reaches the port is believed
+ * @param host the bind address; the shard's other agents and the nodes connect to it
+ * @param healthPort the HTTP port for health checks and metrics; 0 disables it
+ * @param endorsementPort the port for peer lease requests from the shard's other agents; 0 picks a free port
+ * @param importPort the port for keys that are migrated one by one; 0 picks a free port
+ * @param access controls who may read the metrics
+ * @param identity the certificate with which agents authenticate each other; if empty, any client that reaches the port
+ *     is trusted
  */
 public record AgentEndpoints(
         String host,
@@ -23,7 +24,7 @@ public record AgentEndpoints(
         int importPort,
         AccessOptions access,
         Optional<ClusterIdentity> identity) {
-    /** On this machine alone, without an HTTP server. */
+    /** Listens on the loopback address only, without an HTTP server. */
     static final AgentEndpoints LOCAL = new AgentEndpoints("127.0.0.1", 0, 0, 0, AccessOptions.OPEN, Optional.empty());
 
     private static final int LAST_PORT = 65_535;
@@ -35,7 +36,7 @@ public record AgentEndpoints(
         for (int port : List.of(healthPort, endorsementPort, importPort)) {
             if (port < 0 || port > LAST_PORT) {
                 throw new IllegalArgumentException(
-                        "the port " + port + " does not exist; give 1 to 65535, or 0 as the setting's default says");
+                        "port " + port + " is out of range; use 1 to 65535, or 0 as described in the setting's help");
             }
         }
     }

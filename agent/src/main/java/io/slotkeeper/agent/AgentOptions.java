@@ -7,19 +7,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What an agent is to be. Start from {@link #of(String, RedisAddress)} and change what differs.
+ * The configuration of an agent. Start from {@link #of(String, RedisAddress)} and override what differs.
  *
- * @param name stable name, unique in the cluster: 1 to 63 letters, digits, dots, dashes or underscores
- * @param redis where its node listens
- * @param announce how clients and nodes reach the node; absent: as the agent does, which needs a TCP address
- * @param outside how clients outside reach it, when they do not do so as all others; absent: by the name that the node announces, if
- *     it has one
- * @param zone failure domain, empty when unknown
- * @param credentials how to log in; absent for a node without a password
- * @param tls how connections to all nodes are encrypted; absent when they are not
- * @param timing the rhythm
- * @param serving where it listens
- * @param drills which faults it makes on purpose when the leader orders so
+ * @param name a stable name that is unique in the cluster: 1 to 63 letters, digits, dots, dashes or underscores
+ * @param redis the address at which the agent connects to its node
+ * @param announce the node's address for clients and other nodes; if empty, they use {@code redis}, which must then be
+ *     a TCP address
+ * @param outside the node's address for external clients, if it differs; if empty, they use the host name that the node
+ *     announces, if any
+ * @param zone the failure domain; empty if unknown
+ * @param credentials the login for the node; empty if the node has no password
+ * @param tls the TLS files for connections to all nodes; empty without TLS
+ * @param timing the agent's intervals and timeouts
+ * @param serving the ports on which the agent listens
+ * @param drills the faults that the agent may inject at the leader's command
  */
 public record AgentOptions(
         String name,
@@ -35,17 +36,17 @@ public record AgentOptions(
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
 
     /**
-     * How clients and other nodes reach a node.
+     * The address at which clients and other nodes reach a node.
      *
-     * @param host host name or address
-     * @param port client port, 1 to 65535
-     * @param busPort cluster bus port, 1 to 65535; 0: what the node says, and {@code port + 10000} until it has said it
+     * @param host the host name or IP address
+     * @param port the client port, 1 to 65535
+     * @param busPort the cluster bus port, 1 to 65535; 0 uses the port that the node reports, and {@code port + 10000}
+     *     until then
      */
     public record Announce(String host, int port, int busPort) {
         public Announce {
             if (host.isBlank() || port < 1 || port > 65_535 || busPort < 0 || busPort > 65_535) {
-                throw new IllegalArgumentException("the announced address '" + host + ":" + port + "' with bus port "
-                        + busPort + " does not exist; give a host and ports from 1 to 65535");
+                throw new IllegalArgumentException("the announced address '" + host + ":" + port + "' with bus port " + busPort + " is invalid; give a host and ports from 1 to 65535");
             }
         }
     }
@@ -57,8 +58,7 @@ public record AgentOptions(
         }
         Objects.requireNonNull(redis);
         if (announce.isEmpty() && redis.isUnix()) {
-            throw new IllegalArgumentException("the node at " + redis
-                    + " has no TCP address that others could use; set the announced host and port");
+            throw new IllegalArgumentException("the node at " + redis + " has no TCP address for clients and other nodes; set the announced host and port");
         }
         Objects.requireNonNull(outside);
         Objects.requireNonNull(zone);
@@ -70,9 +70,10 @@ public record AgentOptions(
     }
 
     /**
-     * No zone, no password, default rhythm, no HTTP server; others reach the node as the agent does.
+     * Returns options with default timing and no zone, password or HTTP server. Clients and other nodes use the same
+     * address as the agent.
      *
-     * @throws IllegalArgumentException for a unix socket, which others cannot use
+     * @throws IllegalArgumentException for a Unix socket, which clients and other nodes cannot use
      */
     public static AgentOptions of(String name, RedisAddress redis) {
         return new AgentOptions(
@@ -88,7 +89,7 @@ public record AgentOptions(
                 DrillPermission.NONE);
     }
 
-    /** As {@link #of(String, RedisAddress)}, but others reach the node elsewhere. */
+    /** Same as {@link #of(String, RedisAddress)}, but with a separate address for clients and other nodes. */
     public static AgentOptions of(String name, RedisAddress redis, Announce announce) {
         return new AgentOptions(
                 name,
@@ -103,39 +104,39 @@ public record AgentOptions(
                 DrillPermission.NONE);
     }
 
-    /** The address that others use. */
+    /** Returns the address at which clients and other nodes reach the node. */
     public Announce announced() {
         return announce.orElseGet(() -> new Announce(redis.host(), redis.port(), 0));
     }
 
-    /** Address to bind to. */
+    /** Returns the agent's bind address. */
     public String host() {
         return serving.host();
     }
 
-    /** A copy that logs in. */
+    /** Returns a copy with the given credentials. */
     public AgentOptions withCredentials(Credentials other) {
         return new AgentOptions(name, redis, announce, outside, zone, Optional.of(other), tls, timing, serving, drills);
     }
 
-    /** A copy whose connections to nodes are encrypted. */
+    /** Returns a copy that uses TLS for connections to nodes. */
     public AgentOptions withTls(RedisTls other) {
         return new AgentOptions(
                 name, redis, announce, outside, zone, credentials, Optional.of(other), timing, serving, drills);
     }
 
-    /** A copy with an HTTP server. */
+    /** Returns a copy that serves HTTP on the given port. */
     public AgentOptions withHealthPort(int other) {
         return new AgentOptions(
                 name, redis, announce, outside, zone, credentials, tls, timing, serving.withHealthPort(other), drills);
     }
 
-    /** A copy with another rhythm. */
+    /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
         return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, serving, drills);
     }
 
-    /** A copy that takes part in drills. */
+    /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
         return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, serving, other);
     }

@@ -3,15 +3,16 @@ package io.slotkeeper.agent;
 import java.time.Duration;
 
 /**
- * The agent's rhythm. All are positive.
+ * The agent's intervals and timeouts. All values are positive.
  *
- * @param heartbeat how often it probes the node and reports; default 100 ms
- * @param reconnect how long it waits after a refused connection before it tries again; default 10 ms
- * @param retry how long it waits when the connection failed for another reason; default 500 ms
- * @param connectTimeout how long the operating system may take to connect; default 1 s
- * @param hangAfter a node that leaves a probe unanswered for so long is reported as silent; default 1 s
- * @param busyAfter a node that has not answered for so long counts as hung, whatever it does; default 15 s
- * @param answerTimeout a node that leaves an order's command unanswered for so long makes its outcome unknown; default 5 s
+ * @param heartbeat the interval at which the agent probes the node and sends a heartbeat; default 100 ms
+ * @param reconnect the delay before reconnecting after a refused connection; default 10 ms
+ * @param retry the delay before reconnecting after any other connection failure; default 500 ms
+ * @param connectTimeout the timeout for establishing a connection; default 1 s
+ * @param hangAfter how long a probe may stay unanswered before the node is reported as silent; default 1 s
+ * @param busyAfter how long a node may stay silent before it counts as hung, even if its process is running; default 15
+ *     s
+ * @param answerTimeout how long the agent waits for the node's reply before a command's outcome is unknown; default 5 s
  */
 public record AgentTiming(
         Duration heartbeat,
@@ -30,12 +31,11 @@ public record AgentTiming(
         requireMillis("busy-after", busyAfter);
         requireMillis("answer timeout", answerTimeout);
         if (hangAfter.compareTo(busyAfter) >= 0) {
-            throw new IllegalArgumentException("hang-after is " + hangAfter + " and busy-after " + busyAfter
-                    + "; a busy node must be waited for longer than a hung one: raise --busy-after");
+            throw new IllegalArgumentException("hang-after is " + hangAfter + " and busy-after is " + busyAfter + "; busy-after must be longer than hang-after: raise --busy-after");
         }
     }
 
-    /** The defaults. */
+    /** Returns the default timing. */
     public static AgentTiming defaults() {
         return new AgentTiming(
                 Duration.ofMillis(100),
@@ -47,7 +47,7 @@ public record AgentTiming(
                 Duration.ofSeconds(5));
     }
 
-    /** A copy that calls a node hung earlier or later. */
+    /** Returns a copy with the given {@code hang-after} and {@code busy-after} timeouts. */
     public AgentTiming withHangs(Duration hang, Duration busy) {
         return new AgentTiming(heartbeat, reconnect, retry, connectTimeout, hang, busy, answerTimeout);
     }

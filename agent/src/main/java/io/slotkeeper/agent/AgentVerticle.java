@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Puts the parts of an agent together on one event loop. */
+/** Wires the components of an agent together and runs them on one event loop. */
 final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private static final int BUS_OFFSET = 10_000;
     private static final int LAST_PORT = 65_535;
@@ -87,7 +87,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
         heartbeats = new HeartbeatSender(vertx, lines, node, reporter, options, guard, metrics::heartbeat);
-        // FUNCTION LOAD blocks while writes are paused, so it must not share the connection of the driver.
+        // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredKeeper(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(

@@ -12,9 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the node read its certificate again when the agent's files have changed: a server does so only when it starts, or is told.
- * Connections that are open keep the old one. A certificate that the others would refuse is not for the node: it would lose its replicas, or
- * its primary, without a word. All on the agent's event loop.
+ * Makes the node reload its certificate when the agent's TLS files change. A server reads them only at startup and on
+ * {@code CONFIG SET}. Open connections keep the old certificate.
+ *
+ * <p>A certificate that the other nodes would reject is not loaded, because the node would silently lose its replicas
+ * or its primary. Runs on the agent's event loop.
  */
 final class CertificateRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
@@ -36,7 +38,10 @@ final class CertificateRenewal {
         this.files = tls.files();
     }
 
-    /** Begins with telling the node once: the files may have changed since it started. */
+    /**
+     * Starts the periodic check. The first check always triggers a reload, because the files may have changed since the
+     * node started.
+     */
     void start() {
         timer = vertx.setPeriodic(LOOK_MILLIS, tick -> look());
     }
@@ -60,27 +65,29 @@ final class CertificateRenewal {
                 .onFailure(this::notice);
     }
 
-    /** The server reads the files of all its TLS settings when one of them is set, be it to what it was. */
+    /**
+     * Reloads the certificate. A server rereads all TLS files when any TLS setting is set, even to its current value.
+     */
     private Future<Void> renew() {
         return node.run(NodeRequests.configGet(CERTIFICATE))
                 .compose(file -> file.size() < 2
-                        ? Future.failedFuture("the node does not say where its certificate is")
+                        ? Future.failedFuture("the node did not return its tls-cert-file setting")
                         : node.run(NodeRequests.configSet(
                                 CERTIFICATE, file.element(1).text())))
                 .compose(set -> set.isError() ? Future.failedFuture(set.error()) : Future.succeededFuture())
                 .onSuccess(done -> {
                     refusal = "";
-                    LOG.info("The node has read its certificate");
+                    LOG.info("The node has reloaded its certificate");
                 })
                 .mapEmpty();
     }
 
     private void notice(Throwable failure) {
         String why = failure.getMessage();
-        // A node that is not there will read them by itself.
+        // A node that is down reads the files when it starts.
         if (!(failure instanceof NodeLostException) && !refusal.equals(why)) {
             refusal = why;
-            LOG.warn("The node goes on with the certificate that it has, and is told again soon: {}", why);
+            LOG.warn("The node keeps its current certificate; the reload will be retried: {}", why);
         }
     }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tries a certificate as the other nodes will: against the authorities that all of them trust, and the time. */
+/** Validates a certificate as the other nodes will: against the shared CAs and the current time. */
 final class CertificateTrial {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
@@ -31,7 +31,8 @@ final class CertificateTrial {
     private CertificateTrial() {}
 
     /**
-     * Why the others would refuse the certificate; empty when they would not, or when there is none. Reads files: blocks.
+     * Returns why the other nodes would reject the certificate; empty if it is valid or none is configured. Blocks on
+     * file I/O.
      *
      * @throws IOException if a file cannot be read
      */
@@ -43,16 +44,15 @@ final class CertificateTrial {
         try {
             List<X509Certificate> chain = read(file);
             if (chain.isEmpty()) {
-                return Optional.of(file + " holds no certificate");
+                return Optional.of(file + " contains no certificate");
             }
             validate(chain, read(tls.authority()));
             return Optional.empty();
         } catch (CertificateExpiredException | CertificateNotYetValidException e) {
             return Optional.of(
-                    "the other nodes would refuse " + file + ": it is not valid now (" + e.getMessage() + ")");
+                    "the other nodes would reject " + file + ": it has expired or is not valid yet (" + e.getMessage() + ")");
         } catch (CertPathValidatorException e) {
-            return Optional.of("the other nodes would refuse " + file + ", which " + tls.authority()
-                    + " does not vouch for: " + e.getMessage());
+            return Optional.of("the other nodes would reject " + file + ", which is not trusted by the CA in " + tls.authority() + ": " + e.getMessage());
         } catch (GeneralSecurityException e) {
             return Optional.of(file + " or " + tls.authority() + " cannot be read: " + e.getMessage());
         }
@@ -61,7 +61,7 @@ final class CertificateTrial {
     private static List<X509Certificate> read(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
-        // Other things may stand in the file too: a key, or what a tool has written in front.
+        // The file may also contain a private key, or text that a tool has written before the certificate.
         Matcher blocks = BLOCK.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
         while (blocks.find()) {
             byte[] block = blocks.group().getBytes(StandardCharsets.ISO_8859_1);
@@ -72,12 +72,12 @@ final class CertificateTrial {
 
     private static void validate(List<X509Certificate> chain, List<X509Certificate> authorities)
             throws GeneralSecurityException {
-        // The validator would say no more than that some check has failed.
+        // Check the validity period first: the path validator would only report a generic failure.
         chain.get(0).checkValidity();
         Set<TrustAnchor> anchors = new HashSet<>();
         authorities.forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
         if (authorities.contains(chain.get(0))) {
-            // It is trusted as it is, as one that has signed itself.
+            // The certificate is trusted directly, as a self-signed certificate is.
             return;
         }
         List<X509Certificate> path = new ArrayList<>(chain);

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How the agent logs in to its node.
+ * The credentials with which the agent logs in to its node.
  *
- * @param user ACL user; absent for the default user
+ * @param user the ACL user; empty for the default user
  * @param password the user's password
  */
 public record Credentials(Optional<String> user, Secret password) {

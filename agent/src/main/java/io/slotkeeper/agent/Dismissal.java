@@ -1,9 +1,9 @@
 package io.slotkeeper.agent;
 
 /**
- * Why the coordinator does not want this agent.
+ * The reason why the coordinator has rejected this agent.
  *
- * @param code stable reason code
- * @param text what is wrong, the rule and the remedy
+ * @param code the stable reason code
+ * @param text describes the problem, the rule and the fix
  */
 public record Dismissal(String code, String text) {}

@@ -25,8 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends heartbeats to all coordinators: periodically, once the probe of that beat was answered or found unanswered (at rest after a short
- * wait), and at once after a change that a decision could depend on. All on the agent's event loop.
+ * Sends heartbeats to all coordinators. Runs on the agent's event loop.
+ *
+ * <p>A periodic heartbeat is sent once its probe is answered or is found to be unanswered; an idle agent waits only
+ * briefly for the reply. An extra heartbeat is sent immediately after any change that could affect a decision.
  */
 final class HeartbeatSender {
     private final Vertx vertx;
@@ -47,10 +49,10 @@ final class HeartbeatSender {
     private Optional<ServerCapabilities> capabilities = Optional.empty();
 
     /**
-     * Sends nothing yet.
+     * Creates the sender without starting it.
      *
-     * @param guard knows the timing that the agent counts with
-     * @param counted hears of each report
+     * @param guard provides the lease timing in effect
+     * @param counted called for each heartbeat that is sent
      */
     HeartbeatSender(
             Vertx vertx,
@@ -80,7 +82,7 @@ final class HeartbeatSender {
         rhythm.ifPresent(Rhythm::stop);
     }
 
-    /** Sends a report if the state differs in what matters from the last one sent. */
+    /** Sends a heartbeat if the node's state has changed significantly since the last heartbeat. */
     void stateRead() {
         if (sent.filter(this::isRepeated).isEmpty()) {
             report();
@@ -146,7 +148,10 @@ final class HeartbeatSender {
         counted.run();
     }
 
-    /** Empty until the node has said whether it announces a host name. */
+    /**
+     * Returns the node's address for external clients; empty until the node has reported whether it announces a host
+     * name.
+     */
     private Optional<OutsideReport> outside() {
         return node.clusterNodes()
                 .map(nodes ->

@@ -12,9 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks again and again whether the password has been changed: connections that are open go on without it, and the next one needs the new
- * one. It is taken once the node accepts it, since the file may change before the node does. The node is told too, so that it can copy its
- * primary. All on the agent's event loop.
+ * Polls for a changed password. Open connections stay authenticated, but new connections need the new password.
+ *
+ * <p>The agent switches only once the node accepts the new password, because the file may change before the node does.
+ * The agent also updates {@code masterauth}, so that the node can replicate from its primary. Runs on the agent's event
+ * loop.
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
@@ -56,18 +58,18 @@ final class PasswordRenewal {
                     String why = String.valueOf(failure.getMessage());
                     if (!refusal.equals(why)) {
                         refusal = why;
-                        LOG.warn("The password stays as it is: {}", why);
+                        LOG.warn("The agent keeps its current password: {}", why);
                     }
                 });
     }
 
-    /** A connection whose {@code AUTH} is refused stays logged in as it was. */
+    /** Tests the new password with {@code AUTH}. If that fails, the connection keeps its current login. */
     private Future<Void> takeIfAccepted(Secret next) {
         return node.run(NodeRequests.login(new Credentials(credentials.user(), next)))
                 .compose(reply -> {
                     if (reply.isError()) {
                         return Future.failedFuture(
-                                "the node refuses the new one, which is tried again: " + reply.error());
+                                "the node rejected the new password, which will be retried: " + reply.error());
                     }
                     credentials.password().become(next);
                     LOG.info("The password has changed; new connections log in with it");
@@ -78,7 +80,10 @@ final class PasswordRenewal {
                 });
     }
 
-    /** A node that is only observed, or was handed back, has its own. */
+    /**
+     * Returns whether the agent has configured the node's login. A node that is only observed, or has been released,
+     * has its own.
+     */
     private boolean usesLoginOfAgent() {
         return node.state()
                 .view()
@@ -89,13 +94,13 @@ final class PasswordRenewal {
     private void tellNode() {
         node.run(NodeRequests.configSet("masterauth", credentials.password().reveal()))
                 .onSuccess(this::told)
-                .onFailure(lost -> LOG.debug("The node is not there; it is told when it is configured"));
+                .onFailure(lost -> LOG.debug("The node is unreachable; masterauth will be set when the node is configured"));
     }
 
     private void told(NodeReply reply) {
         if (reply.isError()) {
-            // The reply can quote the value.
-            LOG.warn("The node refused the new masterauth; set it by hand, or it cannot copy its primary");
+            // Do not log the reply: it can contain the password.
+            LOG.warn("The node rejected the new masterauth; set it manually, or the node cannot replicate from its primary");
         }
     }
 }

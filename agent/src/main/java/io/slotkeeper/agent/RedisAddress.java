@@ -4,11 +4,11 @@ import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 
 /**
- * Where an agent finds its node: a TCP port or a unix socket.
+ * The address of a node: a TCP port or a Unix socket.
  *
- * @param host host name or address; empty for a unix socket
- * @param port 1 to 65535; 0 for a unix socket
- * @param path path of the unix socket; empty for TCP
+ * @param host the host name or IP address; empty for a Unix socket
+ * @param port 1 to 65535; 0 for a Unix socket
+ * @param path the path of the Unix socket; empty for TCP
  */
 public record RedisAddress(String host, int port, String path) {
     private static final String UNIX = "unix:";
@@ -18,7 +18,7 @@ public record RedisAddress(String host, int port, String path) {
         Objects.requireNonNull(path);
     }
 
-    /** Where a node listens for its clients. */
+    /** Returns a TCP address. */
     public static RedisAddress tcp(String host, int port) {
         return new RedisAddress(host, port, "");
     }
@@ -26,7 +26,7 @@ public record RedisAddress(String host, int port, String path) {
     /**
      * Parses {@code HOST:PORT}, {@code [IPV6]:PORT} or {@code unix:/PATH}.
      *
-     * @throws IllegalArgumentException with the rule, if it is neither
+     * @throws IllegalArgumentException if the text has none of these forms; the message names the valid forms
      */
     public static RedisAddress parse(String text) {
         if (text.startsWith(UNIX)) {
@@ -45,12 +45,12 @@ public record RedisAddress(String host, int port, String path) {
         return new RedisAddress(bracketed ? host.substring(1, host.length() - 1) : host, port(text, colon), "");
     }
 
-    /** Whether it is a unix socket. */
+    /** Returns whether this is a Unix socket. */
     public boolean isUnix() {
         return !path.isEmpty();
     }
 
-    /** The address as Vert.x takes it. */
+    /** Converts this address to a Vert.x socket address. */
     public SocketAddress toSocketAddress() {
         return isUnix() ? SocketAddress.domainSocketAddress(path) : SocketAddress.inetSocketAddress(port, host);
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * TLS to Redis nodes, with PEM files. As with {@code redis-cli}, the certificate of the other side has to be of the authority,
- * and its host name is not compared: nodes know each other by their IP addresses.
+ * The PEM files for TLS connections to Redis nodes. As with {@code redis-cli}, the remote certificate must be signed by
+ * the CA, and its host name is not verified, because nodes address each other by IP address.
  *
- * <p>Files are read by each new client and server, not here.
+ * <p>This class reads no files; each new client and server does.
  *
- * @param authority certificates that are trusted
- * @param identity what the agent shows; absent when the nodes ask for none
+ * @param authority the file with the trusted CA certificates
+ * @param identity the certificate that the agent presents; empty if the nodes do not require client certificates
  */
 public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
-    /** Has a client speak TLS. */
+    /** Enables TLS in the client options. */
     public NetClientOptions secure(NetClientOptions client) {
         client.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
@@ -31,12 +31,12 @@ public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
     }
 
     /**
-     * Has a server speak TLS with clients that show a certificate, as a node's cluster bus does.
+     * Enables TLS in the server options and requires client certificates, as a node's cluster bus does.
      *
-     * @throws IllegalStateException without an identity
+     * @throws IllegalStateException if there is no identity
      */
     public NetServerOptions secure(NetServerOptions server) {
-        TlsIdentity own = identity.orElseThrow(() -> new IllegalStateException("a server needs a certificate"));
+        TlsIdentity own = identity.orElseThrow(() -> new IllegalStateException("a TLS server needs a certificate"));
         return server.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
                 .setKeyCertOptions(own)
@@ -44,7 +44,7 @@ public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
                 .setClientAuth(ClientAuth.REQUIRED);
     }
 
-    /** All files that are read. */
+    /** Returns the CA file and, if configured, the certificate and key files. */
     List<Path> files() {
         List<Path> files = new ArrayList<>(List.of(authority));
         identity.ifPresent(own -> files.addAll(own.files()));

@@ -6,7 +6,7 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Guarding;
 import java.util.function.Supplier;
 
-/** Writes reports and numbers them. All on the agent's event loop. */
+/** Builds node reports with increasing sequence numbers. Runs on the agent's event loop. */
 public final class Reporter {
     private final Supplier<AgentIdentity> identity;
     private final Supplier<NodeState> node;
@@ -19,7 +19,7 @@ public final class Reporter {
         this.guarding = guarding;
     }
 
-    /** A report of this moment. */
+    /** Returns a report of the current state. */
     public AgentReport report() {
         NodeState state = node.get();
         return new AgentReport(

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A password, which may change. Nothing prints it: {@link #toString()} is {@code ***}. Safe for any thread. */
+/** A password that may change. {@link #toString()} returns {@code ***}, so the value is never printed. Thread-safe. */
 public final class Secret {
     private final Supplier<String> source;
     private volatile String value;
@@ -19,40 +19,40 @@ public final class Secret {
         this.source = source;
     }
 
-    /** Wraps a value, which may come from the environment but never from the command line. */
+    /** Wraps a fixed value, which may come from the environment but never from the command line. */
     public static Secret of(String value) {
         Objects.requireNonNull(value);
         return new Secret(value, () -> value);
     }
 
     /**
-     * A value that is asked for again by {@link #successor()}.
+     * Returns a secret whose value {@link #successor()} can read again.
      *
-     * @param source says the present value; may block, and throw when there is none
+     * @param source returns the current value; may block, and may throw if there is no value
      */
     public static Secret from(Supplier<String> source) {
         return new Secret(source.get(), source);
     }
 
     /**
-     * Asks the source again; what it throws is passed on. The value stays. Blocks.
+     * Reads the source again without changing this secret. Blocks, and propagates any exception from the source.
      *
-     * @return what the source says, when that is another value
+     * @return the source's value, if it differs from this secret
      */
     Optional<Secret> successor() {
         return Optional.of(of(source.get())).filter(now -> !now.equals(this));
     }
 
-    /** Has the value of the other one from now on. */
+    /** Replaces this secret's value with the given one. */
     void become(Secret successor) {
         value = successor.value;
     }
 
     /**
-     * Reads a file without its last line break. Blocks.
+     * Reads a secret from a file, dropping the final line break. Blocks.
      *
      * @throws IllegalArgumentException if the file is empty
-     * @throws UncheckedIOException if it cannot be read
+     * @throws UncheckedIOException if the file cannot be read
      */
     public static Secret ofFile(Path file) {
         return from(() -> read(file));
@@ -72,7 +72,7 @@ public final class Secret {
         }
     }
 
-    /** The value itself, for the one place that sends it. */
+    /** Returns the plain value. Use it only to send the password. */
     public String reveal() {
         return value;
     }

@@ -12,14 +12,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Publishes what the leader sends on the node's channel {@value #NAME}, for applications that speak nothing but Redis. The servers pass it
- * on to each other, so one agent does it for all nodes. Over a connection of its own, because a server keeps whoever publishes waiting while
- * writes are paused. All on the agent's event loop.
+ * Publishes the leader's messages on the node's Pub/Sub channel {@value #NAME}, for applications that use only the
+ * Redis protocol. The servers forward each message to each other, so one agent publishes for all nodes.
+ *
+ * <p>Uses a separate connection, because {@code PUBLISH} blocks while writes are paused. Runs on the agent's event
+ * loop.
  */
 final class SlotChannel {
     static final String NAME = "__slotkeeper__:slots";
     private static final byte[] DONE = {};
-    /** Shorter than the leader waits before it asks another agent. */
+    /** Shorter than the timeout after which the leader tries another agent. */
     private static final long PATIENCE_MILLIS = 500;
 
     private final Vertx vertx;
@@ -47,8 +49,8 @@ final class SlotChannel {
     private Future<byte[]> publish(byte[] frame) {
         String text = new String(frame, StandardCharsets.UTF_8);
         return TimeLimit.within(vertx, PATIENCE_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
-                // What waits would be published after all, when another agent has done so; and a node that dies is not
-                // dialled twice.
+                // Close the connection: a blocked PUBLISH would otherwise still run after another agent has published.
+                // Closing also avoids a second reconnect to a node that dies.
                 .eventually(node::close)
                 .compose(replies -> {
                     NodeReply reply = replies.get(0);

@@ -11,9 +11,11 @@ import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 
 /**
- * The certificate that an agent shows, and its key. Every new client and server asks for them, on a worker thread. To work them
- * out takes a tenth of a second, too long for a client that is made while writes wait: so it is done again only when the files
- * have changed.
+ * The certificate that an agent presents, and its private key. Every new client and server requests them on a worker
+ * thread.
+ *
+ * <p>Loading takes about 100 ms, which is too long for a client that is created while writes are paused. The result is
+ * therefore cached until the files change.
  */
 public final class TlsIdentity implements KeyCertOptions {
     private final Path certificate;
@@ -22,17 +24,17 @@ public final class TlsIdentity implements KeyCertOptions {
     private KeyManagerFactory keys;
 
     /**
-     * Reads nothing yet.
+     * Creates the identity without reading the files.
      *
-     * @param certificate PEM file; the certificate may be followed by those between it and the authority
-     * @param key PEM file with the private key, without a password
+     * @param certificate a PEM file with the certificate, optionally followed by intermediate certificates
+     * @param key a PEM file with the unencrypted private key
      */
     public TlsIdentity(Path certificate, Path key) {
         this.certificate = certificate;
         this.key = key;
     }
 
-    /** The file with the certificate. */
+    /** Returns the certificate file. */
     Path certificate() {
         return certificate;
     }
@@ -56,11 +58,11 @@ public final class TlsIdentity implements KeyCertOptions {
 
     @Override
     public Function<String, KeyManagerFactory> keyManagerFactoryMapper(Vertx vertx) {
-        // Only for servers with several names.
+        // Only servers with several host names need a mapper.
         return name -> null;
     }
 
-    /** The same: what was worked out is for all. */
+    /** Returns this instance, so that all users share the cached keys. */
     @Override
     public KeyCertOptions copy() {
         return this;

@@ -1,8 +1,10 @@
 /**
- * The sidecar beside every Redis node: it watches the node, reports to all coordinators and carries out their orders.
+ * The sidecar next to every Redis node. The agent probes the node, sends heartbeats to all coordinators and executes
+ * their commands.
  *
- * <p>Everything of one agent runs on one Vert.x event loop; the classes in here are not thread-safe unless they say so.
- * {@link io.slotkeeper.agent.node} speaks with the server process, {@link io.slotkeeper.agent.command} carries out
- * orders, {@link io.slotkeeper.agent.driver} hides the mode of the server, {@link io.slotkeeper.agent.health} shows how the agent is.
+ * <p>Each agent runs on one Vert.x event loop, and its classes are not thread-safe unless documented otherwise.
+ * {@link io.slotkeeper.agent.node} talks to the server process, {@link io.slotkeeper.agent.command} executes commands,
+ * {@link io.slotkeeper.agent.driver} abstracts the server's mode, and {@link io.slotkeeper.agent.health} exposes health
+ * checks and metrics.
  */
 package io.slotkeeper.agent;

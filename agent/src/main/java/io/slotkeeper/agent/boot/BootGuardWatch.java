@@ -21,15 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows whether the server started with the boot guard, and keeps the guard in its config file where the agent can reach that.
+ * Tracks whether the server started with the boot guard, and keeps the guard in the server's config file if the agent
+ * can access that file.
  *
- * <p>The server overwrites its command line, so the guard shows only until it is lifted. The agent that saw it leaves a mark in the script cache for
- * later agents: that cache ends with the process and is neither replicated nor saved by {@code CONFIG REWRITE}. Redis 6.2 does replicate it, and gets
- * no mark. All on the agent's event loop.
+ * <p>The server overwrites its command line, so the guard is visible only until it is lifted. The agent that saw the
+ * guard leaves a marker in the script cache for later agents. That cache lasts as long as the process, and is neither
+ * replicated nor saved by {@code CONFIG REWRITE}. Redis 6.2 does replicate the cache, so it gets no marker. Runs on the
+ * agent's event loop.
  */
 public final class BootGuardWatch {
     private static final Logger LOG = LoggerFactory.getLogger(BootGuardWatch.class);
-    /** An application may flush the script cache. */
+    /** The marker is reloaded at this interval, because an application may flush the script cache. */
     private static final long MARK_EVERY_NANOS = 30_000_000_000L;
 
     private final NodeCommands side;
@@ -42,7 +44,10 @@ public final class BootGuardWatch {
     private boolean asking;
     private boolean repairing;
     private boolean failureLogged;
-    /** Size and modification time of the config file when it was last in order. Used by one worker at a time. */
+    /**
+     * The size and modification time of the config file after the last successful check. Used by one worker thread at a
+     * time.
+     */
     private String checkedVersion = "";
 
     public BootGuardWatch(NodeCommands side, NodeProcess osProcess, NodeSettings settings) {
@@ -51,12 +56,15 @@ public final class BootGuardWatch {
         this.settings = settings;
     }
 
-    /** Whether the process that was checked last has the guard. */
+    /** Returns whether the most recently checked process started with the boot guard. */
     public BootGuard guard() {
         return guard;
     }
 
-    /** To be called about once a second while the node is up, and at once for a new process. */
+    /**
+     * Checks the marker and the config file. Call about once per second while the node is up, and immediately for a new
+     * process.
+     */
     public void check(ServerProcess server) {
         if (!server.runId().equals(runId)) {
             runId = server.runId();
@@ -99,7 +107,7 @@ public final class BootGuardWatch {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
+            throw new IllegalStateException("SHA-1 is missing from this Java runtime", e);
         }
     }
 
@@ -111,7 +119,7 @@ public final class BootGuardWatch {
                 .onComplete(done -> repairing = false)
                 .onSuccess(appended -> {
                     if (!appended.isEmpty()) {
-                        LOG.warn("{} lacked the guard for the next start; appended {}", server.configFile(), appended);
+                        LOG.warn("{} lacked the boot guard for the next start; appended {}", server.configFile(), appended);
                     }
                 })
                 .onFailure(e -> logOnce(server, e));

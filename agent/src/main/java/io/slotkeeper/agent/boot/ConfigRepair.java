@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restores the guard in a redis.conf. {@code CONFIG REWRITE} replaces it with the values of the running server, which has been verified and so has
- * none.
+ * Restores the boot guard in a redis.conf. {@code CONFIG REWRITE} replaces the guard with the values of the running
+ * server, whose guard was lifted after its data was verified.
  *
- * <p>Only a file that was written for Slotkeeper is repaired: it has {@code cluster-replica-no-failover yes}, or had the guard before. A fence is
- * restored but never introduced, because a fenced node needs a coordinator to start. Lines are only appended, so the file keeps its owner, its mode
- * and its secrets, and a concurrent writer loses nothing. Remembers what the file had before; not thread-safe.
+ * <p>Only a file that was written for Slotkeeper is repaired: one that has {@code cluster-replica-no-failover yes} or
+ * previously had the guard. A fence is restored but never introduced, because a fenced node needs a coordinator to
+ * start. Lines are only appended, so the file keeps its owner, mode and secrets, and a concurrent writer loses nothing.
+ * An instance remembers the file's earlier contents and is not thread-safe.
  */
 final class ConfigRepair {
     private static final String COMMENT =
@@ -60,7 +61,10 @@ final class ConfigRepair {
         return missing;
     }
 
-    /** A file that the server has not rewritten may leave the guard to the command line, or to a file that it includes. */
+    /**
+     * Returns whether the file needs the guard. A file that the server has not rewritten may rely on the command line
+     * or on an included file.
+     */
     private static boolean needsSyncGuard(ConfigText config, BootGuard process) {
         boolean guardedElsewhere =
                 process == BootGuard.PRESENT || config.value("include").isPresent();

@@ -1,2 +1,2 @@
-/** How the server is started: whether it has the boot guard, and whether its config file still protects the next start. */
+/** Checks whether the server started with the boot guard, and whether its config file still protects the next start. */
 package io.slotkeeper.agent.boot;

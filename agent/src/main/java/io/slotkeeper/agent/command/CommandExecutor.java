@@ -38,13 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes commands, judges them by their guard, has them carried out and replies with a fresh report. All
- * on the agent's event loop.
+ * Receives commands, checks their guards, runs their handlers, and replies with a fresh node report. Runs on the
+ * agent's event loop.
  */
 public final class CommandExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(CommandExecutor.class);
 
-    /** So long after a change of roles clients have found the new primary. */
+    /** The delay for non-urgent work after a role change. Clients have found the new primary by then. */
     private static final long AFTERWARDS_MILLIS = 50;
 
     private final Vertx vertx;
@@ -62,9 +62,9 @@ public final class CommandExecutor {
     private final Set<NodeRole> rehearsed = EnumSet.noneOf(NodeRole.class);
 
     /**
-     * What the executor works with, apart from the node.
+     * The executor's dependencies other than the node.
      *
-     * @param data hears of every order that is about to be carried out
+     * @param data receives every command just before it is executed
      */
     public record Surroundings(
             Reporter reporter,
@@ -87,12 +87,15 @@ public final class CommandExecutor {
         this.handlers = new Handlers(vertx, options, driver, settings, surroundings);
     }
 
-    /** Takes commands at an address. */
+    /** Starts accepting commands at the given address. */
     public void start(Lines lines, String address) {
         registration = Optional.of(lines.answer(address, this::receive));
     }
 
-    /** The node may have answered: a promotion is rehearsed once in each role that it is found in. */
+    /**
+     * Called when the node's state may have changed. Runs the JIT warm-up for promotions once for each role in which
+     * the node is seen.
+     */
     public void stateRead() {
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
@@ -102,12 +105,12 @@ public final class CommandExecutor {
         }
     }
 
-    /** Takes no more commands. */
+    /** Stops accepting commands. */
     public void stop() {
         registration.ifPresent(Lines.Registration::end);
     }
 
-    /** Gives the node its former settings back. Fails with the node's refusal. */
+    /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
     public Future<Void> restoreSettings() {
         return handlers.restoreSettings()
                 .compose(outcome -> outcome.result() == Result.DONE
@@ -120,11 +123,11 @@ public final class CommandExecutor {
         try {
             command = GuardedOrder.decode(message);
         } catch (MalformedEncodingException e) {
-            LOG.warn("A command could not be read: {}", e.getMessage());
+            LOG.warn("Failed to decode a command: {}", e.getMessage());
             return Future.failedFuture(e);
         }
         if (!guard.isNew(command)) {
-            return Future.failedFuture("command " + command.id() + " has come before");
+            return Future.failedFuture("command " + command.id() + " is a duplicate");
         }
         return execute(command)
                 .map(CommandReply::encode)
@@ -168,7 +171,10 @@ public final class CommandExecutor {
                 .recover(this::lost);
     }
 
-    /** The order is carried out already, so a node that is lost now is for the next report to tell. */
+    /**
+     * Refreshes the node's state and ignores failures. The command has already been executed, and the next heartbeat
+     * reports a lost node.
+     */
     private Future<Outcome> refreshed(Outcome outcome) {
         return node.refresh().transform(read -> Future.succeededFuture(outcome));
     }
@@ -188,14 +194,14 @@ public final class CommandExecutor {
         if (failure instanceof TimeoutException) {
             return Future.succeededFuture(Outcome.unknown("the node did not answer in time"));
         }
-        // Nobody knows how far it got; the leader must look before it takes anything back.
-        LOG.error("An order failed unexpectedly", failure);
+        // The command's progress is unknown, so the leader must check the node before it rolls anything back.
+        LOG.error("A command failed unexpectedly", failure);
         return Future.succeededFuture(Outcome.unknown("the agent failed: " + failure.getMessage()));
     }
 
     private CommandReply reply(GuardedOrder command, Outcome outcome, long start) {
         long micros = (System.nanoTime() - start) / 1000;
-        // The leader, and so a client that waits for its shard, need not wait for that.
+        // Log after replying, so that the leader, and any client waiting for its shard, is not delayed.
         if (command.order() instanceof Order.Promote) {
             vertx.setTimer(AFTERWARDS_MILLIS, calm -> note(command, outcome, micros));
         } else {
@@ -214,10 +220,10 @@ public final class CommandExecutor {
     private void note(GuardedOrder command, Outcome outcome, long micros) {
         metrics.command(command.order().type(), outcome.result(), micros);
         if (outcome.result() != Result.DONE) {
-            LOG.info("Order {} was not done ({}): {}", command.order().type(), outcome.result(), outcome.text());
+            LOG.info("Command {} did not succeed ({}): {}", command.order().type(), outcome.result(), outcome.text());
         } else if (command.order().type() != OrderType.REPORT) {
             LOG.info(
-                    "Order {} done in {} us, term {}, shard {}, epoch {}",
+                    "Command {} completed in {} us, term {}, shard {}, epoch {}",
                     command.order().type(),
                     micros,
                     Rank.text(command.guard().term()),

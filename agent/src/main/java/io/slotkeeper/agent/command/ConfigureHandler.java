@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Puts settings in force: reads them all, remembers and changes those that differ, one {@code CONFIG SET} each since Redis
- * 6.2 takes one parameter. Adds what a replica needs to log in to its primary. Never shows values: some are passwords.
+ * Applies settings to the node. Reads all current values, then saves and changes those that differ. Each setting gets
+ * its own {@code CONFIG SET}, because Redis 6.2 accepts only one parameter. Also sets the credentials that a replica
+ * needs for its primary. Never prints values, because some are passwords.
  */
 final class ConfigureHandler implements OrderHandler<Order.Configure> {
     private final NodeWatch node;
@@ -39,7 +40,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         Map<String, String> wanted = new TreeMap<>(order.settings());
         credentials.ifPresent(login -> {
             wanted.put("masterauth", login.password().reveal());
-            // Also when it is the default user: the password is no other's.
+            // Set this for the default user too, because the password is not valid for any other user.
             wanted.put("masteruser", login.user().orElse(""));
         });
         Optional<String> runId = node.state().view().map(NodeView::runId);
@@ -50,7 +51,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         });
     }
 
-    /** Gives every setting that was changed its former value back. */
+    /** Restores the original value of every changed setting. */
     Future<Outcome> restore() {
         return set(settings.former()).onSuccess(outcome -> {
             if (outcome.text().isEmpty()) {
@@ -59,7 +60,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         });
     }
 
-    /** Sets what differs and what the server knows, and remembers nothing. */
+    /** Sets the values that differ and that the server supports, without saving the originals. */
     Future<Outcome> put(Map<String, String> wanted) {
         return different(wanted).compose(different -> {
             Map<String, String> values = new TreeMap<>(wanted);
@@ -77,7 +78,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
         });
     }
 
-    /** The present values of settings that the server knows and that are not as wanted. */
+    /** Returns the current values of the settings that the server supports and that differ from the wanted values. */
     private Future<Map<String, String>> different(Map<String, String> wanted) {
         List<String> names = List.copyOf(wanted.keySet());
         return new ServingNode(node)
@@ -87,7 +88,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
                     for (int i = 0; i < names.size(); i++) {
                         NodeReply present = replies.get(i);
                         String name = names.get(i);
-                        // An empty answer: this version does not know the setting.
+                        // An empty reply means that this version does not support the setting.
                         if (present.size() == 2 && !present.element(1).text().equals(wanted.get(name))) {
                             different.put(name, present.element(1).text());
                         }
@@ -109,7 +110,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
     private static Outcome outcome(List<String> names, List<NodeReply> replies) {
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).isError()) {
-                // The reply can quote the value, so only its code is shown.
+                // The reply can contain the value, so show only its error code.
                 return Outcome.failed("the node refused the setting " + names.get(i) + " ("
                         + replies.get(i).error().split(" ", 2)[0]
                         + "); check that the server supports it and that the agent's user may run CONFIG");

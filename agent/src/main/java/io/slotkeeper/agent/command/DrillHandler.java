@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a fault on purpose. Needs {@code --allow-drills}, and for faults of the node its very process in sight. No outcome asks
- * the node for more: it would not answer.
+ * Injects a fault for a drill. Requires {@code --allow-drills}. For a node fault, the agent must also be able to see
+ * the targeted process. No outcome triggers a refresh, because the node would not reply.
  */
 final class DrillHandler implements OrderHandler<Order.Drill> {
     private static final Logger LOG = LoggerFactory.getLogger(DrillHandler.class);
-    /** The reply should get through first. */
+    /** The delay before the agent exits, so that its reply is delivered first. */
     private static final long LAST_WORDS_MILLIS = 100;
-    /** What a shell says of a process that died of SIGKILL. */
+    /** The exit code that a shell reports for a process killed by SIGKILL. */
     private static final int EXIT_CODE = 137;
 
     private final Vertx vertx;
@@ -59,13 +59,12 @@ final class DrillHandler implements OrderHandler<Order.Drill> {
         }
         Optional<String> run = node.state().view().map(NodeView::runId);
         if (node.state().process() != ProcessState.UP || !run.equals(Optional.of(order.runId()))) {
-            return Optional.of("the node does not answer, or another process has taken its place");
+            return Optional.of("the node does not answer, or has restarted since the drill was planned");
         }
         return node.process().canKill()
                 ? Optional.empty()
                 : Optional.of(
-                        "it does not see the node's process, or may not signal it: an agent has to share the node's"
-                                + " pid namespace and user");
+                        "the agent cannot see the node's process, or is not permitted to signal it: an agent must share the node's" + " PID namespace and user");
     }
 
     private Future<Void> make(Order.Drill order) {
@@ -74,12 +73,12 @@ final class DrillHandler implements OrderHandler<Order.Drill> {
             case CRASH -> process.kill(order.runId());
             case HANG -> process.stop(order.runId(), Duration.ofMillis(order.millis()));
             case KILL_AGENT -> die();
-            case SWITCHOVER, HAND_OVER, KILL_LEADER -> Future.failedFuture("no agent makes a " + order.fault());
+            case SWITCHOVER, HAND_OVER, KILL_LEADER -> Future.failedFuture("an agent cannot inject the fault " + order.fault());
         };
     }
 
     private Future<Void> die() {
-        LOG.warn("Agent {} ends itself, as a drill asks for", agent);
+        LOG.warn("Agent {} is exiting for a drill", agent);
         vertx.setTimer(LAST_WORDS_MILLIS, timer -> Runtime.getRuntime().halt(EXIT_CODE));
         return Future.succeededFuture();
     }

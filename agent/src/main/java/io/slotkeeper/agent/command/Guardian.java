@@ -2,39 +2,46 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.core.protocol.Guard;
 
-/** What an agent has promised, and whether its node may accept writes. All on the agent's event loop. */
+/**
+ * Tracks the peer leases that an agent has granted, and whether its node may accept writes. Runs on the agent's event
+ * loop.
+ */
 public interface Guardian extends PromotionGuardian {
-    /** A leader has the node fenced: only a leader may lift that. Called before the node is told. */
+    /**
+     * Records that a leader is fencing the node. Only a leader may lift that fence. Called before the fence is sent to
+     * the node.
+     */
     void fencedByOrder(long epoch);
 
-    /** By how much the server's own pause is to be longer than usual. */
+    /** Returns the extra time to add to the server's own {@code CLIENT PAUSE}. */
     long pauseGraceNanos();
 
     /**
-     * A leader has writes paused: when that time has passed without {@link #writesResumed}, the node is fenced.
+     * Records that a leader has paused writes. The node is fenced if the deadline passes without
+     * {@link #writesResumed}.
      *
-     * @param unpause ends the rest of the grace then
+     * @param unpause ends the rest of the grace period after the node is fenced
      */
     void writesPaused(long untilNanos, long graceNanos, Runnable unpause);
 
-    /** A leader has the pause ended. */
+    /** Records that a leader has ended the pause. */
     void writesResumed();
 
-    /** A leader's fence is lifted, or could not be put up. */
+    /** Records that a leader's fence has been lifted or could not be set. */
     void unfencedByOrder();
 
-    /** Whether the node is fenced or just being fenced, by whomever. */
+    /** Returns whether the node is fenced or being fenced, by the leader or by this agent. */
     boolean isFenced();
 
-    /** Whether a leader's order of that shard epoch may lift the node's fence at this moment. */
+    /** Returns whether a leader's command with this shard epoch may lift the node's fence now. */
     boolean mayUnfence(long epoch);
 
-    /** Whether an order to feed replicas was given for the node's present process. */
+    /** Returns whether a command to allow full syncs was issued for the node's current process. */
     boolean mayFeed(Guard guard);
 
-    /** An order of a leader's term, as a {@link io.slotkeeper.core.protocol.Rank}, is obeyed. */
+    /** Records the term of an accepted command, as a {@link io.slotkeeper.core.protocol.Rank}. */
     void obeyed(long term);
 
-    /** The node is none of this agent's business any more, whatever lease is still on its way. */
+    /** Records that the node has been released. Leases that are still in flight are ignored. */
     void released();
 }

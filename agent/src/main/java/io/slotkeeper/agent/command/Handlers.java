@@ -23,13 +23,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The handlers of the commands that all drivers share, and those that the node's driver adds. */
+/** Dispatches commands to the handlers that all drivers share and those that the node's driver adds. */
 final class Handlers implements NodeDriver.Registry {
     private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
 
     /**
-     * Orders of several steps, which must not mix: one runs after the other. All others are one pipeline each, wait
-     * without changing anything, or look before each step whether a newer order has come; they begin at once, so that a promotion or a fence never stands behind a slow order.
+     * Multi-step commands, which run one at a time so that their steps do not interleave. Every other command is a
+     * single pipeline, only waits, or checks for a newer command before each step. Those commands start immediately, so
+     * that a promotion or a fence never queues behind a slow command.
      */
     private static final Set<OrderType> IN_TURN = Set.of(
             OrderType.CONFIGURE,
@@ -93,7 +94,7 @@ final class Handlers implements NodeDriver.Registry {
         driver.addHandlers(this, pause, fence::bypass);
     }
 
-    /** Carries an order out. */
+    /** Executes a command. */
     Future<Outcome> handle(Order order, Permit permit) {
         OrderHandler<Order> handler = handlers.get(order.type());
         return handler == null
@@ -101,12 +102,12 @@ final class Handlers implements NodeDriver.Registry {
                 : handler.handle(order, permit);
     }
 
-    /** Whether an order waits until all orders of several steps before it have ended. */
+    /** Returns whether the command must wait until all earlier multi-step commands have completed. */
     static boolean inTurn(Order order) {
         return IN_TURN.contains(order.type());
     }
 
-    /** Gives the node its former settings back. */
+    /** Restores the node's original settings. */
     Future<Outcome> restoreSettings() {
         return configure.restore();
     }
@@ -119,14 +120,14 @@ final class Handlers implements NodeDriver.Registry {
     private static Future<Outcome> allowSync(NodeWatch node, boolean isMeant) {
         if (!isMeant) {
             return Future.succeededFuture(
-                    Outcome.failed("the node is not known to be the process whose data was compared"));
+                    Outcome.failed("the node may have restarted since its data was compared"));
         }
         return node.runAndRead(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
                 .map(replies -> Outcome.ofReplies(replies).read());
     }
 
     private static Future<Outcome> dismiss(Order.Dismiss order, Consumer<Dismissal> dismissed) {
-        LOG.error("The coordinator does not want this agent ({}): {}", order.code(), order.text());
+        LOG.error("The coordinator has rejected this agent ({}): {}", order.code(), order.text());
         dismissed.accept(new Dismissal(order.code(), order.text()));
         return Future.succeededFuture(Outcome.DONE);
     }

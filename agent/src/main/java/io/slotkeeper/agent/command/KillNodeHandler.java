@@ -12,8 +12,8 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * Kills the node's process, which answers nobody: the last fence. A process that answers again is left alone. No outcome asks
- * the node for more: it would not answer.
+ * Kills an unresponsive node's process, as the fence of last resort. A process that responds again is not killed. No
+ * outcome triggers a refresh, because the node would not reply.
  */
 final class KillNodeHandler implements OrderHandler<Order.KillNode> {
     private final NodeWatch node;
@@ -29,7 +29,7 @@ final class KillNodeHandler implements OrderHandler<Order.KillNode> {
         Optional<String> run = node.state().view().map(NodeView::runId);
         if (!run.equals(Optional.of(order.runId()))) {
             return Future.succeededFuture(
-                    Outcome.failed("another process has taken the node's place; read the node's state and decide again")
+                    Outcome.failed("the node has restarted with another run ID; read the node's state and decide again")
                             .read());
         }
         ProcessState state = node.state().process();
@@ -37,7 +37,7 @@ final class KillNodeHandler implements OrderHandler<Order.KillNode> {
             return Future.succeededFuture(Outcome.DONE.read());
         }
         if (state == ProcessState.UP) {
-            return Future.succeededFuture(Outcome.failed("the node answers again; it can be fenced instead")
+            return Future.succeededFuture(Outcome.failed("the node is responding again; it can be fenced instead")
                     .read());
         }
         return process.kill(order.runId())

@@ -10,7 +10,7 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Asks for {@code INFO replication} again and again: the second time at once, then about every millisecond. */
+/** Polls {@code INFO replication}. The second poll follows immediately, and later polls about every millisecond. */
 final class Polling {
     private final Vertx vertx;
     private final NodeCommands node;
@@ -21,16 +21,16 @@ final class Polling {
     }
 
     /**
-     * Polls at least once.
+     * Polls at least once, until a reply matches or the timeout expires.
      *
-     * @return the first answer that fits, or the last one when the time is over
+     * @return the first matching reply, or the last reply after a timeout
      */
     Future<InfoReply> until(Predicate<InfoReply> fits, long nanos) {
         long start = System.nanoTime();
         return until(info -> fits.test(info) || System.nanoTime() - start >= nanos);
     }
 
-    /** The first answer that fits; each is tested once. */
+    /** Returns the first matching reply. Each reply is tested once. */
     Future<InfoReply> until(Predicate<InfoReply> fits) {
         return ask().compose(first -> fits.test(first)
                 ? Future.succeededFuture(first)

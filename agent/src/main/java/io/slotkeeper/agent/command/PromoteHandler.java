@@ -17,8 +17,8 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 
 /**
- * Makes the node the primary of its shard. Waits until it has read the replication stream, checks the deadline and the agent's promises, and
- * leaves the change of role to the driver's {@link Promotion}.
+ * Makes the node the primary of its shard. Waits until the node has read the replication stream, checks the deadline
+ * and the peer leases that the agent has granted, and delegates the role change to the driver's {@link Promotion}.
  */
 final class PromoteHandler implements OrderHandler<Order.Promote> {
     private static final long LONGEST_WAIT_NANOS = 5_000_000_000L;
@@ -57,7 +57,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         return order.minOffset() > 0 ? afterOffset(order, permit) : afterCatchUp(order, permit);
     }
 
-    /** A failover: nobody knows where the stream ends. */
+    /** Promotes the node in a failover, where the end of the replication stream is unknown. */
     private Future<Outcome> afterCatchUp(Order.Promote order, Permit permit) {
         CatchUp catchUp = new CatchUp(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
         return polling.until(info -> info.tellsRole()
@@ -68,15 +68,21 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                         : node.refresh().map(read -> afterRefusal()));
     }
 
-    /** If the script has ended since, a failure would make the leader pass over a node that can be promoted now. */
+    /**
+     * Returns the outcome after the node rejected {@code INFO}. If the script has ended since, a failure would make the
+     * leader skip a node that can now be promoted.
+     */
     private Outcome afterRefusal() {
         Outcome outcome = node.isViewFresh()
-                ? Outcome.unknown("the node was busy until now")
-                : Outcome.failed("the node refuses to say how far it has read");
+                ? Outcome.unknown("the node was busy until just now")
+                : Outcome.failed("the node rejects INFO replication, so its replication offset is unknown");
         return outcome.read();
     }
 
-    /** A node that has refused a probe meanwhile has to say again which process it is. */
+    /**
+     * Promotes the node if the command is still valid. A node that has rejected a probe meanwhile must first confirm
+     * its run ID.
+     */
     private Future<Outcome> takeOverInTime(Order.Promote order, Permit permit) {
         return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> permit.refusal()
                 .map(PromoteHandler::outdated)
@@ -84,25 +90,24 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 .orElseGet(() -> takeOver(order, permit)));
     }
 
-    /** The leader repeats an order whose outcome is unknown. A refusal for lateness would have it pass over a node that was only busy. */
+    /**
+     * Reports a missed deadline as an unknown outcome, which the leader retries. A refusal would make the leader skip a
+     * node that was only busy.
+     */
     private static Outcome outdated(Refusal refusal) {
         return refusal.result() == Result.REFUSED_LATE
                 ? Outcome.unknown("the node did not answer in time")
                 : Outcome.refused(refusal);
     }
 
-    /** A switchover. */
+    /** Promotes the node in a switchover, once it has reached the required offset. */
     private Future<Outcome> afterOffset(Order.Promote order, Permit permit) {
         return polling.until(
                         info -> info.isPrimary() || hasReceived(info, order), permit.remainingNanos(LONGEST_WAIT_NANOS))
                 .compose(info -> {
                     if (!info.isPrimary() && !hasReceived(info, order)) {
                         return Future.succeededFuture(
-                                Outcome.failed("the node has received the replication stream up to " + info.offset()
-                                        + " with the link to its primary " + (info.linkUp() ? "up" : "down")
-                                        + ", not to "
-                                        + order.minOffset() + " of history " + order.history()
-                                        + ", when the time was over"));
+                                Outcome.failed("the node reached replication offset " + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down") + ", but needed offset " + order.minOffset() + " of replication ID " + order.history() + " before the deadline"));
                     }
                     Optional<Refusal> refusal = permit.refusal();
                     return refusal.isPresent()
@@ -111,20 +116,23 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 });
     }
 
-    /** An offset counts only while the link is up: one of an earlier link may belong to another history. */
+    /**
+     * Returns whether the node has reached the required offset. The link must be up, because an offset from an earlier
+     * link may belong to another replication history.
+     */
     private static boolean hasReceived(InfoReply info, Order.Promote order) {
         boolean same = order.history().isEmpty() || info.text("master_replid").equals(order.history());
         return same && info.linkUp() && info.offset() >= order.minOffset();
     }
 
-    /** The promises are looked at in the same turn of the event loop in which the takeover is sent. */
+    /** Checks the granted peer leases and sends the takeover in the same event loop iteration. */
     private Future<Outcome> takeOver(Order.Promote order, Permit permit) {
         Optional<String> objection = guardian.objection(order);
         if (objection.isPresent()) {
             return promised(objection.get());
         }
         if (!order.isFor(runId())) {
-            return Future.succeededFuture(Outcome.failed("the node is not known to be the process that was chosen"));
+            return Future.succeededFuture(Outcome.failed("the node may have restarted since it was chosen for promotion"));
         }
         Optional<String> obstacle = promotion.obstacle(order);
         if (obstacle.isPresent()) {
@@ -140,7 +148,7 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
                 && guardian.objection(order).isEmpty();
     }
 
-    /** Of the process at the other end of the connection; empty while it has not said so. */
+    /** Returns the run ID of the connected process; empty until the process has reported it. */
     private String runId() {
         return node.state()
                 .view()

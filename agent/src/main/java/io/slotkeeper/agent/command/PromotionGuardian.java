@@ -4,11 +4,17 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.Order;
 import java.util.Optional;
 
-/** What an agent has promised about who may be promoted. On the agent's event loop. */
+/** Checks promotions against the peer leases that the agent has granted. Runs on the agent's event loop. */
 public interface PromotionGuardian {
-    /** Why the order to promote must be refused for now, if so. From now on the agent endorses no other primary. */
+    /**
+     * Returns why the promotion must be refused for now; empty if it may proceed. After this call, the agent grants no
+     * peer lease to another primary.
+     */
     Optional<String> objection(Order.Promote order);
 
-    /** The node is about to be promoted: it may serve for one lease, counted from now, if the order is the newest of them. */
+    /**
+     * Records that the node is about to be promoted. If this is the newest promote command, the node may serve for one
+     * lease, starting now.
+     */
     void promoting(Order.Promote order, Guard guard);
 }

@@ -25,11 +25,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries out an order to promote, but sends the node a {@code PING} in place of each command, and keeps its promises to itself. The first order of
- * a process takes 8 ms longer than the next, in which its code is linked, and a failover is often the first that an agent sees.
+ * Warms up the JVM for a promotion by executing a promote command as a dry run. The node receives {@code PING} in place
+ * of each command, and the agent's real lease state is not touched.
+ *
+ * <p>The first command in a process takes 8 ms longer than later ones because its code must be linked, and a failover
+ * is often the first command that an agent receives.
  */
 final class PromotionRehearsal {
-    /** An agent that has just started objects, since it may have forgotten a promise. */
+    /**
+     * A simulated uptime. A newly started agent refuses promotions, because it may have forgotten a peer lease that it
+     * granted.
+     */
     private static final long LONG_AGO_NANOS = 3_600_000_000_000L;
 
     private static final Request PING = NodeRequests.of("PING");
@@ -41,7 +47,10 @@ final class PromotionRehearsal {
         this.handler = new PromoteHandler(vertx, harmless, driver.warmUpPromotion(harmless), new OwnPromises());
     }
 
-    /** Once up to a deadline that has passed, once to the end. Its outcome says nothing; it fails when the node is lost. */
+    /**
+     * Runs the command twice: once with an expired deadline and once to completion. The result is meaningless; the
+     * future fails if the node is lost.
+     */
     Future<?> play() {
         return carryOut(1, System.nanoTime()).compose(late -> carryOut(0, Long.MAX_VALUE));
     }
@@ -61,7 +70,7 @@ final class PromotionRehearsal {
         return handler.handle((Order.Promote) order.order(), new Permit(new CommandGuard(), order));
     }
 
-    /** The node, which is asked and not told anything. */
+    /** A view of the node that passes probes through and replaces all other commands with {@code PING}. */
     private record Spared(WatchedNode node) implements WatchedNode {
         @Override
         public NodeState state() {
@@ -105,7 +114,7 @@ final class PromotionRehearsal {
         }
     }
 
-    /** Promises that nobody hears of. */
+    /** Lease state that is private to the warm-up. */
     private static final class OwnPromises implements PromotionGuardian {
         private final Promises promises = new Promises(System.nanoTime() - LONG_AGO_NANOS);
         private final LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());

@@ -13,7 +13,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Hands the node back: guards it no more, then gives it the settings back that it had before. */
+/** Releases the node from management: stops guarding it, then restores its original settings. */
 final class ReleaseHandler implements OrderHandler<Order.Release> {
     private final NodeWatch node;
     private final NodeSettings settings;
@@ -30,7 +30,7 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
     @Override
     public Future<Outcome> handle(Order.Release order, Permit permit) {
         if (node.state().process() != ProcessState.GONE && !node.isViewFresh()) {
-            return Future.succeededFuture(Outcome.failed("the node does not serve: BUSY or LOADING"));
+            return Future.succeededFuture(Outcome.failed("the node is not serving commands: BUSY or LOADING"));
         }
         boolean checked = guardian.mayFeed(permit.guard());
         boolean gone = node.state().process() == ProcessState.GONE;
@@ -39,12 +39,12 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
             settings.inCharge(false);
         }
         if (gone || !checked) {
-            // A process that has started since may be empty, and its former settings would let it overwrite its
-            // replicas.
+            // A process that has started since the check may be empty, and its original settings would let it overwrite
+            // its replicas.
             return Future.succeededFuture(
                     Outcome.failed("the node is down, or has restarted since the leader checked it"));
         }
-        // What the log does not hold, as passwords, only this agent remembers.
+        // Only this agent remembers the values that are not in the Raft log, such as passwords.
         return configure
                 .restore()
                 .compose(restored -> configure.put(order.former().settings()))
@@ -52,7 +52,7 @@ final class ReleaseHandler implements OrderHandler<Order.Release> {
                     if (put.result() == Result.DONE) {
                         settings.forget();
                     }
-                    // A replica refuses it, and hears of it from its primary.
+                    // A replica rejects this command and receives the deletion from its primary.
                     return node.runAndRead(List.of(NodeRequests.of("FUNCTION", "DELETE", LineageNote.LIBRARY)))
                             .map(read -> put.read());
                 });

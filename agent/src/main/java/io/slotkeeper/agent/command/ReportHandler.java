@@ -12,8 +12,9 @@ import io.vertx.core.Vertx;
 import java.util.Map;
 
 /**
- * Probes the node and replies with its state. If the node is blocked, the reply says that the state is outdated. The leader takes such a reply as
- * proof that the node has not been promoted, so there is none while a takeover may be waiting at the node.
+ * Probes the node and replies with its state. If the node is blocked, the reply marks the state as outdated. The leader
+ * treats such a reply as proof that the node has not been promoted, so it is never sent while a takeover may be pending
+ * at the node.
  */
 final class ReportHandler implements OrderHandler<Order.Report> {
     private static final long WAIT_MILLIS = 1000;
@@ -33,7 +34,7 @@ final class ReportHandler implements OrderHandler<Order.Report> {
     public Future<Outcome> handle(Order.Report order, Permit permit) {
         Promise<Outcome> outcome = Promise.promise();
         long timer = vertx.setTimer(WAIT_MILLIS, blocked -> {
-            // Without a view, an earlier agent process may have sent a takeover.
+            // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.
             if (node.state().view().isPresent() && !takeovers.isAnyUnresolved()) {
                 outcome.tryComplete(OUTDATED);
             }
@@ -51,7 +52,7 @@ final class ReportHandler implements OrderHandler<Order.Report> {
             return Outcome.DONE.read();
         }
         return takeovers.isAnyUnresolved()
-                ? Outcome.unknown("the node is busy, and may have been promoted before")
+                ? Outcome.unknown("the node is busy and may already have been promoted")
                         .read()
                 : OUTDATED;
     }

@@ -25,8 +25,8 @@ final class StopScriptHandler implements OrderHandler<Order.StopScript> {
 
     @Override
     public Future<Outcome> handle(Order.StopScript order, Permit permit) {
-        // Without a view the node was blocked before this agent started. The server refuses to kill a script that has
-        // written.
+        // Proceed without a view too: the node was then blocked before this agent started. The server refuses to kill a
+        // script that has written.
         if (node.state().view().filter(view -> view.role() == NodeRole.PRIMARY).isPresent()) {
             return Future.succeededFuture(
                     Outcome.failed("the node is not a replica").read());

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the node refuse writes, and lets it take them again, by order of a leader. The fence is a value from which the value
- * before can be told, so that an agent that was restarted meanwhile restores it.
+ * Fences and unfences the node at the leader's command. The fence is a {@code min-replicas-to-write} value that encodes
+ * the previous value, so an agent can restore that value even after a restart.
  */
 final class WriteFence {
     private final NodeDriver driver;
@@ -32,7 +32,7 @@ final class WriteFence {
         this.guardian = guardian;
     }
 
-    /** Sets more replicas than there are as the condition of every write. */
+    /** Fences the node by requiring more replicas for every write than exist. */
     Future<Outcome> fence(Order.Fence order, Permit permit) {
         guardian.fencedByOrder(permit.epoch());
         String present = settings.fenced();
@@ -43,7 +43,8 @@ final class WriteFence {
                     NodeReply before = replies.get(0);
                     settings.noteMinReplicas(
                             before.size() == 2 ? before.element(1).text() : "");
-                    // Somebody has changed the value since it was last read: the fence must tell the new one.
+                    // If the setting has changed since it was last read, set the fence again so that it encodes the new
+                    // value.
                     return settings.fenced().equals(present)
                             ? Future.succeededFuture(replies)
                             : node.runAndRead(List.of(set(settings.fenced())));
@@ -51,26 +52,31 @@ final class WriteFence {
                 .map(replies -> Outcome.ofReplies(replies).read())
                 .onComplete(outcome -> {
                     boolean done = outcome.succeeded() && outcome.result().result() == Result.DONE;
-                    // An earlier fence stands, whatever has become of this one.
+                    // An earlier fence stays in effect even if this command failed.
                     if (!done && node.state().view().filter(NodeView::fenced).isEmpty()) {
                         guardian.unfencedByOrder();
                     }
                 });
     }
 
-    /** Sets the value before. Refused while the node may not accept writes: a lease must come first. */
+    /**
+     * Restores the value from before the fence. Fails while the node may not accept writes, because it needs a lease
+     * first.
+     */
     Future<Outcome> unfence(Order.Unfence order, Permit permit) {
         if (!guardian.mayUnfence(permit.epoch())) {
             return Future.succeededFuture(Outcome.failed(
-                    "the node has no lease, or was fenced by an order that came after this one; a lease lifts its own fence, or"
-                            + " repeat the order then"));
+                    "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise" + " repeat the command once the node has a lease"));
         }
         guardian.unfencedByOrder();
         return node.runAndRead(List.of(set(settings.unfenced())))
                 .map(replies -> Outcome.ofReplies(replies).read());
     }
 
-    /** Sets how many replicas a write needs, under the fence when there is one: that is never lifted by this. */
+    /**
+     * Sets the number of replicas that a write needs. On a fenced node, the number is encoded in the fence, which stays
+     * in effect.
+     */
     Future<Outcome> require(Order.RequireReplicas order, Permit permit) {
         settings.requireReplicas(order.replicas());
         settings.noteMaxLag(NodeSettings.STRICT_LAG);
@@ -88,7 +94,10 @@ final class WriteFence {
                 });
     }
 
-    /** Writes to a node that has no slots, and so no other writers, whatever replicas it lacks. Returns the reply to each write. */
+    /**
+     * Runs writes regardless of {@code min-replicas-to-write}, and returns their replies. Only for a node without
+     * slots, which has no other writers.
+     */
     Future<List<NodeReply>> bypass(List<Request> writes) {
         List<Request> requests = new ArrayList<>(List.of(set("0")));
         requests.addAll(writes);

@@ -10,21 +10,21 @@ import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Pauses and resumes the clients' writes. One class, since resuming must know when the pause ends by itself. */
+/** Pauses and resumes client writes. One class handles both, because resuming needs to know when the pause expires. */
 final class WritePause implements ClientPause {
-    /** For a pause that this agent process did not begin. */
+    /** The maximum wait when resuming a pause that this agent process did not start. */
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
 
-    /** An answer that takes a larger part of the pause than one in so many leaves too little of it. */
+    /** A reply that takes longer than the pause divided by this number leaves too little of the pause. */
     private static final long LATE_SHARE = 4;
 
     private final NodeWatch node;
     private final Polling polling;
     private final Guardian guardian;
     private long endsAt = System.nanoTime();
-    /** Grows with every order to pause or to go on: what was asked for an earlier one counts no more. */
+    /** Incremented by every pause and resume command, so that results of earlier commands can be ignored. */
     private long rounds;
-    /** A pause was confirmed, and nobody has ordered its end. */
+    /** Whether a pause has been confirmed to the leader and not yet ended by a command. */
     private boolean reliedOn;
 
     WritePause(NodeWatch node, Polling polling, Guardian guardian) {
@@ -34,8 +34,9 @@ final class WritePause implements ClientPause {
     }
 
     /**
-     * {@code CLIENT PAUSE}, and the offset that holds every write acknowledged before it. Nobody relies on it before the node has
-     * confirmed it. A busy node does so late; when that took much of the time it is asked once more.
+     * Sends {@code CLIENT PAUSE} and returns the offset that includes every write acknowledged before it. The pause
+     * counts only once the node has confirmed it. If a busy node confirms so late that much of the pause is used up,
+     * the pause is sent again.
      */
     @Override
     public Future<Outcome> pause(Order.PauseWrites order, Permit permit) {
@@ -61,7 +62,7 @@ final class WritePause implements ClientPause {
                         return failed("the node is a replica; only a primary's writes can be paused");
                     }
                     if (round != rounds) {
-                        return failed("writes were told to go on before the node had confirmed that they wait");
+                        return failed("writes were resumed before the node had confirmed the pause");
                     }
                     if (System.nanoTime() - askedNanos <= nanos / LATE_SHARE) {
                         endsAt = askedNanos + nanos;
@@ -74,13 +75,16 @@ final class WritePause implements ClientPause {
                 });
     }
 
-    /** An earlier pause goes on: it may stand for slots that the log has given away. */
+    /**
+     * Fails the command. An earlier confirmed pause stays in effect, because it may protect slots that the Raft log has
+     * assigned to another shard.
+     */
     private Future<Outcome> giveUp() {
         Future<Outcome> tooLate = failed("the node was too busy to pause writes in time");
         return reliedOn ? tooLate : unpause().compose(resumed -> tooLate);
     }
 
-    /** If that fails, the pause ends by itself. */
+    /** Ends the grace period early. If that fails, the pause expires by itself. */
     private void endGrace(long round) {
         if (round == rounds) {
             node.run(NodeRequests.of("CLIENT", "UNPAUSE"));
@@ -96,7 +100,7 @@ final class WritePause implements ClientPause {
         return endsAt;
     }
 
-    /** {@code CLIENT UNPAUSE}, on demand not before the node has become a replica. */
+    /** Sends {@code CLIENT UNPAUSE}. If the command requires it, first waits until the node has become a replica. */
     @Override
     public Future<Outcome> resume(Order.ResumeWrites order, Permit permit) {
         if (!order.onceReplica()) {
@@ -108,8 +112,7 @@ final class WritePause implements ClientPause {
                 .compose(info -> !info.isReplica()
                         ? Future.succeededFuture(
                                 Outcome.failed(
-                                        "the node is a primary still, so its writes stay paused"
-                                                + ", and are refused when the pause is over; order ResumeWrites without waiting to end it"))
+                                        "the node is still a primary, so its writes stay paused" + " and will be rejected when the pause expires; send ResumeWrites without waiting to end the pause"))
                         : unpause());
     }
 

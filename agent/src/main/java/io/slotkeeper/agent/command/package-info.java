@@ -1,2 +1,2 @@
-/** Carries out the leader's orders: guard, dispatch, one handler for each kind of order. */
+/** Executes the leader's commands: guard checks, dispatch, and one handler per command type. */
 package io.slotkeeper.agent.command;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Answers the leader's questions before a declaration. Changes nothing on the node. */
+/** Answers the leader's queries before it changes managed users, settings or functions. Changes nothing on the node. */
 public final class DeclarationQueries {
     private static final String INVALID_RULE = "slotkeeper-dry-run";
 
@@ -30,7 +30,7 @@ public final class DeclarationQueries {
         this.ownUser = ownUser;
     }
 
-    /** Handles {@link Order.Disclose}. Leaves out {@code default} and the user that the agent logs in with. */
+    /** Handles {@link Order.Disclose}. Omits the {@code default} user and the user that the agent logs in with. */
     public Future<Outcome> disclose() {
         SortedMap<String, String> defaults = new TreeMap<>();
         Belongings.USUAL_SETTINGS.forEach((name, usual) -> defaults.put(Declared.SETTING + name, usual));
@@ -60,8 +60,9 @@ public final class DeclarationQueries {
     }
 
     /**
-     * Handles {@link Order.CheckUser}. Servers have no dry run of {@code ACL SETUSER}, but the command is atomic and its error names the first
-     * invalid rule. So an invalid rule is appended: if the error names that one, all others are valid.
+     * Handles {@link Order.CheckUser}. Servers have no dry run for {@code ACL SETUSER}, but the command is atomic and
+     * its error names the first invalid rule. An invalid rule is therefore appended: if the error names that rule, all
+     * others are valid.
      */
     public Future<Outcome> check(Order.CheckUser order) {
         if (order.user().equals(ownUser)) {
@@ -76,6 +77,6 @@ public final class DeclarationQueries {
     }
 
     static String ownUserComplaint(String user) {
-        return "agents log in with the user '" + user + "' themselves: declare others for applications";
+        return "the agents log in with the user '" + user + "': declare separate users for applications";
     }
 }

@@ -24,26 +24,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the node what is declared for all nodes, and does so again for every new process of it, without being told: a server knows only what
- * is in its files. A server words what it was given in its own way; what it says right after that is what it must go on saying. All on the
- * agent's event loop.
+ * Applies the managed users, settings and functions to the node. Reapplies them to every new process without a command,
+ * because a restarted server has only what is in its files.
  *
- * <p>A server reads its append-only file only if redis.conf says so, and replaces the file when that is switched on later. So a primary that has
- * started without it is left as it is: the file may be the last copy.
+ * <p>A server normalizes the values that it is given. The value that it reports right after a change is therefore the
+ * baseline for detecting drift. Runs on the agent's event loop.
+ *
+ * <p>A server loads its AOF only if redis.conf enables it, and overwrites the file when the AOF is enabled later. The
+ * AOF is therefore not enabled on a primary that started without it, because the file may be the last copy of the data.
  */
 public final class DeclaredKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredKeeper.class);
 
     private static final String UNREAD_FILE =
-            "it has started without reading its append-only file, which switching that on would"
-                    + " replace. Write `appendonly yes` into its redis.conf; then restart it to have the data of the file, or keep"
-                    + " those that it has by CONFIG SET appendonly yes";
+            "the node started without loading its AOF, and enabling the AOF now would overwrite that file." + " Add `appendonly yes` to its redis.conf; then restart the node to load the file's data, or keep" + " the data in memory with CONFIG SET appendonly yes";
 
     private final NodeCommands node;
     private final NodeCommands bounded;
     private final Optional<Credentials> credentials;
     private Declared declared = Declared.NONE;
-    /** Of what was put in force: the declared value, and what the node says of it since; empty for a user that is not there. */
+    /**
+     * For each applied name: the declared value and the value that the node reported afterwards, which is empty for a
+     * user that does not exist.
+     */
     private final Map<String, Kept> kept = new HashMap<>();
 
     private Map<String, String> changed = Map.of();
@@ -51,15 +54,16 @@ public final class DeclaredKeeper {
     private String runId = "";
     private boolean ownsSlots;
     private boolean sparesFile;
-    /** Changes of the node that are under way. */
+    /** The number of changes to the node that are in progress. */
     private int busy;
 
     private record Kept(String declared, String said) {}
 
     /**
-     * Sends nothing yet.
+     * Creates the instance without sending anything.
      *
-     * @param bounded a connection that limits the size of replies, for the code of all libraries: undeclared ones can exceed the agent's heap
+     * @param bounded a connection that limits reply sizes, used to list the code of all function libraries, because
+     *     unmanaged libraries can exceed the agent's heap
      */
     public DeclaredKeeper(NodeCommands node, NodeCommands bounded, Optional<Credentials> credentials) {
         this.node = new ServingNode(node);
@@ -67,7 +71,7 @@ public final class DeclaredKeeper {
         this.credentials = credentials;
     }
 
-    /** The node has answered: a new process gets everything at once. */
+    /** Called after every probe. Applies everything immediately if the node has a new process. */
     public void stateRead(NodeState state) {
         String present = state.view().map(NodeView::runId).orElse("");
         ownsSlots = state.view().filter(view -> !view.slots().isEmpty()).isPresent();
@@ -82,10 +86,12 @@ public final class DeclaredKeeper {
     }
 
     /**
-     * Puts declarations in force.
+     * Applies the managed users, settings and functions.
      *
-     * @param trial somebody declares them just now: the former ones stay if the node refuses what is new
-     * @return what the node refuses, for people, in a trial only of what is new; empty when it takes all
+     * @param trial whether the change is being tested before it is committed; the previous values stay in effect if the
+     *     node rejects a new value
+     * @return a readable list of what the node rejected, limited to new values in a trial; empty if the node accepted
+     *     everything
      */
     public Future<String> apply(Declared next, boolean trial) {
         Declared before = declared;
@@ -106,26 +112,29 @@ public final class DeclaredKeeper {
                     return String.join("; ", complaints.values());
                 })
                 .onFailure(e -> {
-                    // Whatever the node has now: it gets everything again when it answers.
+                    // The node's state is unknown, so apply everything again when it next replies.
                     runId = "";
                     declared = trial ? before : next;
                 })
                 .onComplete(done -> busy--);
     }
 
-    /** Returns what was refused, by name. */
+    /** Applies the values and returns the errors by name. */
     private Future<Map<String, String>> putInForce(Declared wanted, boolean newlyAppends) {
         return say(wanted).compose(present -> change(wanted, present, newlyAppends)
                 .compose(complaints -> say(wanted).compose(said -> {
                     if (!said.runId().equals(present.runId())) {
-                        return Future.failedFuture("the node has restarted meanwhile");
+                        return Future.failedFuture("the node restarted during the change");
                     }
                     remember(wanted, said, complaints.keySet());
                     return Future.succeededFuture(complaints);
                 })));
     }
 
-    /** A library that the node does not have from here is forgotten: so it is looked after again when the node takes writes. */
+    /**
+     * Records the baseline. A library that was not loaded is dropped from the baseline, so that it is retried when the
+     * node accepts writes.
+     */
     private void remember(Declared given, Said said, Set<String> notTaken) {
         given.values().forEach((name, value) -> {
             if (!notTaken.contains(name) && said.concerns(name)) {
@@ -138,7 +147,7 @@ public final class DeclaredKeeper {
         changed = Map.of();
     }
 
-    /** Nobody declares anything for this node any more. */
+    /** Stops managing users, settings and functions on this node. */
     public void forget() {
         declared = Declared.NONE;
         kept.clear();
@@ -146,7 +155,7 @@ public final class DeclaredKeeper {
         refused = "";
     }
 
-    /** Finds out what somebody has changed since. Never fails. */
+    /** Detects values that have been changed on the node since they were applied. Never fails. */
     public Future<Void> look() {
         if (busy > 0 || declared.values().isEmpty() || runId.isEmpty()) {
             return Future.succeededFuture();
@@ -154,7 +163,7 @@ public final class DeclaredKeeper {
         Declared wanted = declared;
         return say(wanted).transform(answer -> {
             if (answer.failed()) {
-                LOG.debug("The node did not say what it has of the declarations", answer.cause());
+                LOG.debug("Failed to read the node's managed users, settings and functions", answer.cause());
             } else if (busy == 0
                     && wanted.equals(declared)
                     && answer.result().runId().equals(runId)) {
@@ -173,32 +182,32 @@ public final class DeclaredKeeper {
         boolean lacks = declared.values().keySet().stream()
                 .anyMatch(name -> name.startsWith(Declared.FUNCTION) && said.concerns(name) && !kept.containsKey(name));
         if (lacks || (sparesFile && !mayLoseFile(said))) {
-            // Its role has changed, or it took no writes when it was told.
+            // The node's role has changed, or the node rejected writes during the last attempt.
             applyAgain();
         }
     }
 
     private void applyAgain() {
-        apply(declared, false).onFailure(e -> LOG.debug("The node was lost before it had all declarations", e));
+        apply(declared, false).onFailure(e -> LOG.debug("Lost the node while applying the managed users, settings and functions", e));
     }
 
-    /** Adds to what is told of the node. */
+    /** Adds the applied revision, the errors and any drift to the node's condition. */
     public NodeCondition addTo(NodeCondition condition) {
         return condition.withDeclared(declared.revision(), refused, changed);
     }
 
-    /** The read-only commands of the same node. */
+    /** Returns the read-only queries for the same node. */
     public DeclarationQueries queries() {
         return new DeclarationQueries(node, ownUser());
     }
 
-    /** What the node has now for the names that are declared. */
+    /** Reads the node's current values for the managed names. */
     private Future<Said> say(Declared wanted) {
         NodeCommands connection = Said.hasFunctions(wanted) ? bounded : node;
         return connection.run(Said.questions(wanted)).map(replies -> Said.of(wanted, replies));
     }
 
-    /** Changes what differs; returns what was refused, by name. */
+    /** Changes the values that differ and returns the errors by name. */
     private Future<Map<String, String>> change(Declared wanted, Said present, boolean newlyAppends) {
         sparesFile = wanted.appends() && !newlyAppends && mayLoseFile(present);
         Map<String, String> complaints = new TreeMap<>();
@@ -225,7 +234,7 @@ public final class DeclaredKeeper {
         if (requests.isEmpty()) {
             return Future.succeededFuture(complaints);
         }
-        // Without an aclfile the node says no, and has them from its agent after each start.
+        // Without an aclfile the node rejects ACL SAVE, and the agent reapplies the users after each start.
         requests.add(NodeRequests.of("ACL", "SAVE"));
         return node.run(requests).map(replies -> {
             for (int i = 0; i < names.size(); i++) {
@@ -240,7 +249,10 @@ public final class DeclaredKeeper {
         });
     }
 
-    /** One that has had the setting before was changed by hand since. */
+    /**
+     * Returns whether enabling the AOF could overwrite data that the node never loaded. If this process had the setting
+     * before, it was disabled manually.
+     */
     private boolean mayLoseFile(Said present) {
         return ownsSlots && present.rules(Declared.APPEND_ONLY).equals("no") && !kept.containsKey(Declared.APPEND_ONLY);
     }

@@ -13,12 +13,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a node says that it has, of what is declared for all nodes. Immutable. */
+/**
+ * A snapshot of the users, settings and functions that a node reports, for comparison with the managed values.
+ * Immutable.
+ */
 final class Said {
     private static final int USER_WORDS = 2;
 
     private final Map<String, String> rules;
-    /** Kinds of which it has refused to tell. */
+    /** The name prefixes (user, setting or function) for which the node rejected the query. */
     private final Set<String> withheld;
 
     private final String runId;
@@ -31,7 +34,7 @@ final class Said {
         this.primary = primary;
     }
 
-    /** What to ask it. */
+    /** Returns the requests that read the snapshot. */
     static List<Request> questions(Declared wanted) {
         List<Request> questions = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
         wanted.of(Declared.SETTING).keySet().forEach(name -> questions.add(NodeRequests.configGet(name)));
@@ -46,7 +49,7 @@ final class Said {
         return wanted.values().keySet().stream().anyMatch(name -> name.startsWith(Declared.FUNCTION));
     }
 
-    /** The answers to those questions. */
+    /** Builds a snapshot from the replies to {@link #questions}. */
     static Said of(Declared wanted, List<NodeReply> replies) {
         Map<String, String> rules = new TreeMap<>();
         Set<String> withheld = new HashSet<>();
@@ -86,32 +89,38 @@ final class Said {
         return new Said(rules, withheld, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
     }
 
-    /** Which process has said it. */
+    /** Returns the run ID of the process that replied. */
     String runId() {
         return runId;
     }
 
-    /** Whether it has answered the question for a name: a refusal does not mean that there is nothing. */
+    /**
+     * Returns whether the node answered the query for this name. A rejected query does not mean that the value is
+     * absent.
+     */
     boolean tells(String name) {
         return withheld.stream().noneMatch(name::startsWith);
     }
 
-    /** Everything that it told of. */
+    /** Returns all names that the node reported. */
     Set<String> names() {
         return rules.keySet();
     }
 
-    /** Replicas have the functions of their primary, and take none of their own. */
+    /**
+     * Returns whether the name applies to this node. Replicas get their functions from the primary and cannot load
+     * their own.
+     */
     boolean concerns(String name) {
         return primary || !name.startsWith(Declared.FUNCTION);
     }
 
-    /** In its own words, as it would take them; empty for what it does not have. */
+    /** Returns the value as the node prints and accepts it; empty if the node does not have it. */
     String rules(String name) {
         return rules.getOrDefault(name, "");
     }
 
-    /** The same in a form that changes only when the meaning does. */
+    /** Returns the value in a normalized form that changes only when its meaning does. */
     String comparable(String name) {
         return name.startsWith(Declared.USER) ? AclRules.ordered(rules(name)) : rules(name);
     }

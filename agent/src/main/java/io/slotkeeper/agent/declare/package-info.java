@@ -1,2 +1,2 @@
-/** ACL users and settings that people have declared for all nodes: put in force, and watched. */
+/** Applies the managed ACL users, settings and functions to the node, and detects drift. */
 package io.slotkeeper.agent.declare;

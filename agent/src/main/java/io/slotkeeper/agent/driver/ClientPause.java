@@ -5,9 +5,9 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
 
-/** Pauses and resumes the writes of clients. The node is fenced if a pause expires before it is resumed. */
+/** Pauses and resumes client writes. The node is fenced if a pause expires before writes are resumed. */
 public interface ClientPause {
-    /** Pauses writes. The outcome has the replication offset after the last acknowledged one. */
+    /** Pauses writes. The outcome contains the replication offset after the last acknowledged write. */
     Future<Outcome> pause(Order.PauseWrites order, Permit permit);
 
     /** Resumes writes. */

@@ -17,13 +17,15 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Everything that an agent does differently depending on the server's mode: probe, identity, promote, follow and fence. Guards, leases, promises,
- * the wait for the replication stream and the sync guard are shared. The leader's counterpart is {@link io.slotkeeper.core.driver.ShardDriver}.
+ * The agent's operations that depend on the server's mode: probe, identity, promote, follow and fence. Command guards,
+ * leases, peer leases, the wait for the replication stream and the sync guard are shared by all modes. The leader's
+ * counterpart is {@link io.slotkeeper.core.driver.ShardDriver}.
  *
- * <p>A driver serves one node, on the agent's event loop. Its futures fail with {@link NodeLostException} if the connection is lost.
+ * <p>A driver serves one node, on the agent's event loop. Its futures fail with {@link NodeLostException} if the
+ * connection is lost.
  */
 public interface NodeDriver {
-    /** Accepts the handlers of commands. */
+    /** Registers command handlers. */
     interface Registry {
         <O extends Order> void on(OrderType type, Class<O> kind, OrderHandler<O> handler);
     }
@@ -31,13 +33,16 @@ public interface NodeDriver {
     /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
     NodeWatch node();
 
-    /** Returns the port at which other servers talk to the node; 0 if it has none or has not answered yet. */
+    /** Returns the port on which other servers connect to the node; 0 if the node has none or has not replied yet. */
     int busPort();
 
     /** Returns the steps that make the node a primary. */
     Promotion promotion();
 
-    /** Returns the same steps for JIT warm-up. They must use no node but the given one, which discards their commands. */
+    /**
+     * Returns the promotion steps for JIT warm-up. The steps must use only the given node, which discards their
+     * commands.
+     */
     Promotion warmUpPromotion(WatchedNode harmless);
 
     /** Makes the node a replica of the given primary. Repeating the command is harmless. */
@@ -49,11 +54,11 @@ public interface NodeDriver {
     /**
      * Registers the commands that exist only in this mode. The agent fails any command that has no handler.
      *
-     * @param pause pauses the writes of clients
-     * @param unfenced executes writes in spite of a fence
+     * @param pause pauses client writes
+     * @param unfenced executes writes even if the node is fenced
      */
     void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced);
 
-    /** Called after every probe, and after the shared parts of the agent have seen the state. */
+    /** Called after every probe, once the agent's shared components have processed the state. */
     void onState(NodeState state);
 }

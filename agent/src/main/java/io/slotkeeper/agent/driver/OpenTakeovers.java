@@ -3,7 +3,10 @@ package io.slotkeeper.agent.driver;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.vertx.core.Future;
 
-/** Knows whether the node may have been promoted by a takeover that the agent's view does not show yet. All on the agent's event loop. */
+/**
+ * Tracks whether a takeover may have promoted the node without the agent's view showing it yet. Runs on the agent's
+ * event loop.
+ */
 public final class OpenTakeovers {
     private int unanswered;
     private boolean unverified;
@@ -17,7 +20,7 @@ public final class OpenTakeovers {
         });
     }
 
-    /** The node has answered a probe completely. */
+    /** Records that the node has answered a probe completely. */
     public void onFreshView() {
         unverified = false;
     }

@@ -8,19 +8,23 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The steps of a promotion that depend on the server's mode. The agent calls {@link #prepare}, waits until the node has read the replication
- * stream, checks its promises, and then calls {@link #obstacle} and {@link #execute} in one turn of the event loop.
+ * The steps of a promotion that depend on the server's mode. The agent calls {@link #prepare}, waits until the node has
+ * read the replication stream, and checks the peer leases that it has granted. It then calls {@link #obstacle} and
+ * {@link #execute} in one event loop iteration.
  */
 public interface Promotion {
-    /** Waits until the node knows enough to be promoted. Completes with the reason if it does not in time. */
+    /**
+     * Waits until the node has the information that it needs for a promotion. Completes with a reason if that times
+     * out.
+     */
     Future<Optional<String>> prepare(Order.Promote order);
 
-    /** Returns why the node must not be promoted in its last known state, if so. Sends nothing. */
+    /** Returns why the node must not be promoted, based on its last known state; empty if it may be. Sends nothing. */
     Optional<String> obstacle(Order.Promote order);
 
     /**
-     * Promotes the node, and reads its state in the same round trip. That state decides the outcome, so that repeating the command is harmless.
-     * A replica whose full syncs are blocked gets {@link NodeRequests#MARK_AS_ELECTED} first.
+     * Promotes the node and reads its state in the same round trip. That state decides the outcome, so the command is
+     * idempotent. A replica whose full syncs are blocked gets {@link NodeRequests#MARK_AS_ELECTED} first.
      *
      * @param takeovers must track every command that may promote the node
      * @param stillAllowed must be checked before each further attempt

@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the connections of sources that migrate keys to the node. Logs in nobody by itself: the source sends the password to
- * the node. All on the agent's event loop.
+ * Accepts connections from source nodes that migrate keys to the node, and relays them to the node. The gate does no
+ * authentication: the source sends its password to the node. Runs on the agent's event loop.
  *
- * <p>With TLS a source shows its certificate here, as it would to the node. An agent without one of its own has no gate: sources
- * talk to the node itself then.
+ * <p>With TLS, a source presents its certificate to the gate as it would to the node. An agent without its own
+ * certificate has no gate, and sources then connect to the node directly.
  */
 public final class ImportGate {
     /**
-     * The error for a key whose copy on the node is stale; the source's agent deletes that copy. Agents of earlier releases retry with
-     * {@code REPLACE} after any {@code IOERR}, so the error has that code.
+     * The error for a key whose copy on the node is stale; the source's agent then deletes that copy. The code is
+     * {@code IOERR} because agents of earlier releases retry with {@code REPLACE} after any {@code IOERR}.
      */
     public static final String STALE_COPY = "IOERR the target holds a stale copy of the key";
 
@@ -47,9 +47,9 @@ public final class ImportGate {
     private Optional<NetServer> server = Optional.empty();
 
     /**
-     * Listens to nobody yet.
+     * Creates the gate without listening.
      *
-     * @param commands another connection to the node, for the gate's own questions
+     * @param commands a separate connection to the node, for the gate's own queries
      */
     public ImportGate(Vertx vertx, AgentOptions options, NodeCommands commands) {
         this.vertx = vertx;
@@ -59,10 +59,10 @@ public final class ImportGate {
         this.commands = commands;
     }
 
-    /** Takes connections. */
+    /** Starts accepting connections. */
     public Future<Void> start() {
         if (tls.filter(files -> files.identity().isEmpty()).isPresent()) {
-            LOG.info("Without a certificate of its own the agent takes in no keys: they are sent to the node itself");
+            LOG.info("The migration port is disabled because the agent has no TLS certificate; migrated keys are sent directly to the node");
             return Future.succeededFuture();
         }
         return vertx.createNetServer(options())
@@ -72,17 +72,16 @@ public final class ImportGate {
                 .onSuccess(listening -> server = Optional.of(listening))
                 .<Void>mapEmpty()
                 .recover(taken -> Future.failedFuture(new IllegalStateException(
-                        "the agent's port " + serving.importPort() + " for keys cannot be used on " + serving.host()
-                                + " (" + taken.getMessage() + "); give another --import-port",
+                        "the agent's port " + serving.importPort() + " for key migration cannot be used on " + serving.host() + " (" + taken.getMessage() + "); give another --import-port",
                         taken)));
     }
 
-    /** Takes no more connections. */
+    /** Stops accepting connections. */
     public Future<Void> stop() {
         return server.map(NetServer::close).orElse(Future.succeededFuture());
     }
 
-    /** Where it takes connections, 0 before it does. */
+    /** Returns the listening port; 0 if the gate is not listening yet. */
     public int port() {
         return server.map(NetServer::actualPort).orElse(0);
     }
@@ -92,17 +91,17 @@ public final class ImportGate {
         return tls.map(files -> files.secure(plain)).orElse(plain);
     }
 
-    /** Certificates may have been replaced since they were read: the source tries again. */
+    /** Reloads the certificates after a failed connection, because they may have been replaced. The source retries. */
     private void refused(Throwable failure) {
         LOG.debug("A source could not connect: {}", failure.getMessage());
         if (tls.isPresent()) {
             server.ifPresent(listening -> listening
                     .updateSSLOptions(options().getSslOptions(), true)
-                    .onFailure(e -> LOG.warn("The certificates for TLS cannot be read: {}", e.getMessage())));
+                    .onFailure(e -> LOG.warn("The TLS certificates cannot be read: {}", e.getMessage())));
         }
     }
 
-    /** Completes when the node has executed all that any connection has delivered so far. */
+    /** Completes when the node has executed every command that any connection has delivered so far. */
     private Future<?> drained() {
         return Future.join(sessions.stream().map(ImportSession::drained).toList());
     }
@@ -122,7 +121,7 @@ public final class ImportGate {
                     });
                 })
                 .onFailure(e -> {
-                    LOG.debug("The node cannot take keys: {}", e.getMessage());
+                    LOG.debug("Cannot connect to the node to relay migrated keys: {}", e.getMessage());
                     sockets.close();
                     source.close();
                 });

@@ -22,35 +22,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection of a source, passed on to the node. The source deletes a key as soon as it hears OK, so OK is held back until
- * a replica of the node has received the key too: the loss of the node loses no key then.
+ * Relays one connection from a source node to the local node. The source deletes a key as soon as it receives OK, so OK
+ * is delayed until a replica of the local node has the key too. Losing the local node then loses no key.
+ *
+ * <p>If the node already has the key ({@code BUSYKEY}), the reply to the source depends on the existing value:
  *
  * <pre>
- * the node already holds the key (BUSYKEY), and that copy is     answer to the source
- * the same, or the one that came in last, and was either never   STALE_COPY: the source's value counts
- * acknowledged or is unchanged since
- * the one that came in last, and either a client has changed     OK: the source's is a leftover of its failover
- * it for certain or the source sends the same again
- * anything else                                                  BUSYKEY: people decide
+ * existing value                                              reply
+ * equals the incoming value                                   STALE_COPY: the source's value wins
+ * was imported last, and was never acknowledged               STALE_COPY
+ * or is unchanged since
+ * was imported last, and a client has certainly changed it    OK: the source's key is a leftover from its failover
+ * or the source sends the imported value again
+ * anything else                                               BUSYKEY: the operator decides
  * </pre>
  *
- * The gate deletes nothing: it cannot know whether the source still has the key, or has long given up the call. A connection that its
- * source has given up is ended, see {@link SlotSenders}. A {@code RESTORE} without a value is a fence: it is answered when the node has
- * executed what other connections have delivered.
+ * <p>The gate deletes nothing, because it cannot know whether the source still has the key or abandoned the call long
+ * ago. A connection that its source has abandoned is closed; see {@link SlotSenders}. A {@code RESTORE} without a value
+ * is a fence: it is answered once the node has executed everything that other connections have delivered.
  */
 final class ImportSession {
     private static final Logger LOG = LoggerFactory.getLogger(ImportSession.class);
     private static final long WAIT_MILLIS = 200;
-    /** A replica that takes in less than this is too slow to be waited for. */
+    /** The lowest replication throughput that the {@code WAIT} timeout allows for. */
     private static final long BYTES_PER_MILLI = 10_000;
 
     private static final String OK = "+OK";
     private static final String STALE = "-" + ImportGate.STALE_COPY;
 
-    /** By one replica or more; a node that is demoted answers with an error. */
+    /** Matches a {@code WAIT} reply of at least one replica. A demoted node replies with an error. */
     private static final Pattern CONFIRMED = Pattern.compile(":[1-9]\\d*");
 
-    /** Stand for {@code WAIT} among the commands that were sent. */
+    /** Placeholders for {@code WAIT} in the queue of sent commands. */
     private static final RestoreCommand WAITED_FOR =
             new RestoreCommand("WAIT", Buffer.buffer(), false, Fingerprint.NONE);
 
@@ -64,24 +67,24 @@ final class ImportSession {
     private final Predicate<Buffer> current;
     private final Supplier<Future<?>> allDrained;
     private final Promise<Void> end = Promise.promise();
-    /** Completes when the node has answered all commands, or the connection to it is closed. */
+    /** Completes when the node has answered all commands, or the connection to the node is closed. */
     private Promise<Void> idle = Promise.promise();
     /** Commands that the node has not answered yet. */
     private final Deque<RestoreCommand> sent = new ArrayDeque<>();
-    /** Answers that are not given yet, in order. */
+    /** Replies that have not been sent to the source yet, in order. */
     private final Deque<Answer> held = new ArrayDeque<>();
 
     private final RestoreScanner scanner = new RestoreScanner(this::passedOn);
     private final StringBuilder line = new StringBuilder();
-    /** Bytes of keys and values that were passed on since the last {@code WAIT}; -1 for none. */
+    /** The bytes of keys and values relayed since the last {@code WAIT}; -1 if there are none. */
     private long unconfirmed = -1;
-    /** Nobody will send its keys again. */
+    /** Whether the connection is closed, invalid or superseded by a newer one. Its keys will not be sent again. */
     private boolean abandoned;
 
     private static final class Answer {
         private final RestoreCommand command;
         private String text;
-        /** A replica may not have the key yet. */
+        /** Whether the key may not have reached a replica yet. */
         private boolean uncertain;
 
         Answer(RestoreCommand command, String text) {
@@ -95,7 +98,9 @@ final class ImportSession {
     }
 
     /**
-     * @param current whether no newer connection has brought keys of a key's slot
+     * Creates a session.
+     *
+     * @param current tests that no newer connection has delivered keys of a key's slot
      * @param allDrained completes when all sessions are {@linkplain #drained drained}
      */
     ImportSession(
@@ -113,23 +118,23 @@ final class ImportSession {
         this.allDrained = allDrained;
     }
 
-    /** Completes when the node has executed all commands that were passed on. */
+    /** Completes when the node has executed all relayed commands. */
     Future<Void> drained() {
         return sent.isEmpty() ? Future.succeededFuture() : idle.future();
     }
 
-    /** Returns a future that completes when the connection to the node is no longer needed. */
+    /** Starts relaying. Returns a future that completes when the connection to the node is no longer needed. */
     Future<Void> start() {
         source.handler(chunk -> {
             int delivered = sent.size();
             try {
                 scanner.scan(chunk);
             } catch (IllegalArgumentException e) {
-                LOG.warn("{} sends what no migration sends: {}", source.remoteAddress(), e.getMessage());
+                LOG.warn("Unexpected command from {} on the migration port: {}", source.remoteAddress(), e.getMessage());
                 abandoned = true;
             }
             if (abandoned) {
-                // This chunk is not passed on.
+                // Drop this chunk instead of relaying it.
                 while (sent.size() > delivered) {
                     sent.removeLast();
                 }
@@ -148,7 +153,8 @@ final class ImportSession {
         node.handler(this::replied);
         source.closeHandler(closed -> {
             abandoned = true;
-            // The node may execute what it has received even after a reset, and a fence has to wait for that.
+            // The node may execute the commands that it has received even after a connection reset, and a fence must
+            // wait for them.
             drained().onComplete(executed -> end.tryComplete());
         });
         node.closeHandler(closed -> {
@@ -157,7 +163,7 @@ final class ImportSession {
             end.tryComplete();
             source.close();
         });
-        source.exceptionHandler(e -> LOG.debug("The connection of a source broke", e));
+        source.exceptionHandler(e -> LOG.debug("The connection from a source node broke", e));
         node.exceptionHandler(e -> LOG.debug("The connection to the node broke", e));
         source.resume();
         return end.future();
@@ -180,8 +186,9 @@ final class ImportSession {
     }
 
     /**
-     * Follows the last command of a chunk at once, so that no way to the node is lost; one more in the middle of a batch, when a
-     * chunk happens to end there, does no harm. While the node is known to be alone the answer comes without a wait.
+     * Returns the {@code WAIT} that directly follows the last command of a chunk, which saves a round trip to the node.
+     * An extra {@code WAIT} in the middle of a batch, where a chunk happens to end, is harmless. While the node is
+     * known to have no replicas, the {@code WAIT} returns immediately.
      */
     private byte[] confirmation() {
         boolean alone = copies.isAlone();
@@ -243,7 +250,10 @@ final class ImportSession {
         return answer;
     }
 
-    /** No replica has confirmed the keys in time. That is in order when there is none, not even one that is just copying the node's data. */
+    /**
+     * Handles keys that no replica acknowledged in time. That is acceptable only if the node has no replica at all, not
+     * even one in a full sync.
+     */
     private void unheard() {
         List<Answer> asked = held.stream().filter(answer -> answer.uncertain).toList();
         commands.run(NodeRequests.INFO_REPLICATION)
@@ -252,7 +262,7 @@ final class ImportSession {
                 .onSuccess(copies::alone)
                 .otherwise(false)
                 .onSuccess(alone -> {
-                    // A later WAIT may have found a replica that has them.
+                    // Skip the keys that a later WAIT has confirmed in the meantime.
                     asked.stream().filter(answer -> answer.uncertain).forEach(answer -> {
                         answer.uncertain = false;
                         answer.text = alone ? answer.text : "-TRYAGAIN no replica has received the key in time";
@@ -275,13 +285,13 @@ final class ImportSession {
         }
     }
 
-    /** The node holds another copy of the key. */
+    /** Decides the reply when the node already has the key. */
     private Future<String> judge(RestoreCommand command, String busy) {
         if (command.nameless()) {
             return Future.succeededFuture(busy);
         }
         Optional<KnownCopies.Copy> known = copies.known(command.key());
-        // The value of such a copy does not matter, and may be larger than the agent's memory.
+        // The value of an unacknowledged copy is irrelevant, and may be larger than the agent's memory.
         if (known.filter(copy -> !copy.acknowledged()).isPresent()) {
             return Future.succeededFuture(STALE);
         }

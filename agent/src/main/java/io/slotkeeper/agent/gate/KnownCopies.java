@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The keys that came in last, and what they were then: bounded, the oldest are forgotten. And whether anybody else could hold
- * copies of them.
+ * Remembers the most recently imported keys and their fingerprints, evicting the oldest beyond a fixed limit. Also
+ * caches whether the node has replicas.
  */
 final class KnownCopies {
     private static final int MOST = 20_000;
 
-    /** How long nobody asks again for a replica once there was none. */
+    /** How long the finding that the node has no replicas is cached. */
     private static final long ALONE_NANOS = 1_000_000_000;
 
     private static final int DIGEST_BYTES = 32;
@@ -24,9 +24,10 @@ final class KnownCopies {
     private long aloneUntil = System.nanoTime();
 
     /**
-     * A key as it came in.
+     * A key as it was imported.
      *
-     * @param acknowledged its source was told so; before that it has kept its own, and no client is sent here
+     * @param acknowledged whether the source has received OK; until then the source keeps its copy and redirects no
+     *     client to this node
      */
     record Copy(Fingerprint print, boolean acknowledged) {}
 
@@ -43,12 +44,12 @@ final class KnownCopies {
         copies.computeIfPresent(shortName(key), (name, copy) -> new Copy(copy.print(), true));
     }
 
-    /** Whether the node had no replica a moment ago, so that there is nobody to wait for. */
+    /** Returns whether the node recently had no replicas, so that there is no replica to wait for. */
     boolean isAlone() {
         return System.nanoTime() - aloneUntil < 0;
     }
 
-    /** Whether the node has no replica now. */
+    /** Records whether the node currently has no replicas. */
     void alone(boolean alone) {
         aloneUntil = System.nanoTime() + (alone ? ALONE_NANOS : 0);
     }
@@ -57,7 +58,7 @@ final class KnownCopies {
         return Optional.ofNullable(copies.get(shortName(key)));
     }
 
-    /** Long names would fill the heap. */
+    /** Returns the key name, or its digest if the name is long, because long names would fill the heap. */
     private static ByteBuffer shortName(Buffer key) {
         byte[] name = key.getBytes();
         try {
@@ -66,7 +67,7 @@ final class KnownCopies {
                             ? name
                             : MessageDigest.getInstance("SHA-256").digest(name));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is missing from this Java runtime", e);
         }
     }
 }

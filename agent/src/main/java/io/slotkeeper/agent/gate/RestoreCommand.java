@@ -4,25 +4,28 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Locale;
 
 /**
- * One command that a source sends while it migrates keys. Of the payload only what tells it apart is kept.
+ * One command that a source node sends during a key migration. Only a fingerprint of the payload is kept.
  *
- * @param name as the source sent it
- * @param key of a {@code RESTORE}; empty for other commands
- * @param nameless the key is too long to be kept, and stands here as an empty one
- * @param print of the payload; {@link Fingerprint#NONE} when there is none
+ * @param name the command name as the source sent it
+ * @param key the key of a {@code RESTORE}; empty for other commands
+ * @param nameless whether the key was too long to keep, in which case {@code key} is empty
+ * @param print the payload's fingerprint; {@link Fingerprint#NONE} if there is no payload
  */
 record RestoreCommand(String name, Buffer key, boolean nameless, Fingerprint print) {
-    /** Whether it brings a key. */
+    /** Returns whether the command restores a key. */
     boolean isRestore() {
         return isRestore(name);
     }
 
-    /** Whether it brings a key whose name is known, be it the empty one. */
+    /** Returns whether the command restores a key whose name is known. The name may be the empty string. */
     boolean namesKey() {
         return isRestore() && !nameless;
     }
 
-    /** Whether it names a key without a value: a source's agent cuts off earlier connections that way. */
+    /**
+     * Returns whether this is a {@code RESTORE} without a value, which a source's agent sends to cut off its earlier
+     * connections.
+     */
     boolean isFence() {
         return isRestore() && print.equals(Fingerprint.NONE);
     }

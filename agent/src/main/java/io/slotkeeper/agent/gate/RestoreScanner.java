@@ -8,14 +8,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds the commands in a stream of requests that is passed on as it comes. Keeps names and keys, of other arguments only a
- * fingerprint: a value may be larger than the agent's memory. Refuses all but those of a {@code MIGRATE}: the node may not be open to
- * whoever reaches this host. For one connection.
+ * Parses the commands in a request stream while the stream is relayed. Keeps command names and keys, but only a
+ * fingerprint of the payload, which may be larger than the agent's memory.
+ *
+ * <p>Rejects all commands except those that {@code MIGRATE} sends, because the node may not be open to every client
+ * that can reach this host. Each instance serves one connection.
  */
 final class RestoreScanner implements CommandScanner.Listener {
     private static final int LONGEST_NAME = 64;
 
-    /** A longer one is not known by name. A node that wants a password hangs up on whoever announces so much without. */
+    /**
+     * Longer keys are not kept. A node that requires a password disconnects an unauthenticated client that announces an
+     * argument this long.
+     */
     private static final int LONGEST_KEY = 1 << 20;
 
     private static final int NAME = 0;
@@ -32,7 +37,7 @@ final class RestoreScanner implements CommandScanner.Listener {
     private int type;
     private int format;
     private long tail;
-    /** Grows as the bytes come: anybody can announce many. */
+    /** Grows only as bytes arrive, because any client can announce a large length. */
     private Buffer kept = Buffer.buffer(0);
 
     private boolean keeps;
@@ -41,15 +46,20 @@ final class RestoreScanner implements CommandScanner.Listener {
     private Buffer key = Buffer.buffer();
     private Fingerprint print = Fingerprint.NONE;
 
-    /** @param commands hears of every command when its last byte has been seen */
+    /**
+     * Creates a scanner.
+     *
+     * @param commands receives each command after its last byte has been scanned
+     */
     RestoreScanner(Consumer<RestoreCommand> commands) {
         this.commands = commands;
     }
 
     /**
-     * Takes the next bytes.
+     * Scans the next chunk.
      *
-     * @throws IllegalArgumentException if they are no such stream, or hold the name of another command
+     * @throws IllegalArgumentException if the bytes are not a valid request stream, or contain a command that is not
+     *     allowed
      */
     void scan(Buffer chunk) {
         byte[] bytes = chunk.getBytes();
@@ -59,7 +69,7 @@ final class RestoreScanner implements CommandScanner.Listener {
         }
     }
 
-    /** Whether the last byte ended a command, so that another may follow it. */
+    /** Returns whether the last byte completed a command, so that another command may be inserted. */
     boolean isBetweenCommands() {
         return scanner.isBetweenCommands();
     }
@@ -87,7 +97,8 @@ final class RestoreScanner implements CommandScanner.Listener {
         if (keeps) {
             kept.appendBytes(bytes, from, count);
         }
-        // The last two and eight bytes, big-endian, whatever chunks they come in.
+        // Track the last ten bytes across chunks: two for the RDB version and eight for the checksum, both read as
+        // big-endian.
         for (int i = Math.max(0, count - Fingerprint.FOOTER); i < count; i++) {
             format = (format << 8 | (int) (tail >>> 56)) & 0xffff;
             tail = tail << 8 | (bytes[from + i] & 0xff);
@@ -99,7 +110,7 @@ final class RestoreScanner implements CommandScanner.Listener {
         if (argument == NAME) {
             name = kept.toString(StandardCharsets.US_ASCII);
             if (!OF_MIGRATIONS.contains(name.toUpperCase(Locale.ROOT))) {
-                throw new IllegalArgumentException("a command that is none of " + OF_MIGRATIONS);
+                throw new IllegalArgumentException("the command is not one of " + OF_MIGRATIONS);
             }
             key = Buffer.buffer();
             print = Fingerprint.NONE;

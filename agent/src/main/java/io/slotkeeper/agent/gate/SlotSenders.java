@@ -4,23 +4,26 @@ import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * The newest connection that has brought keys of each slot. A slot has one source, and that has one connection, until it gets no answer in time and
- * opens another. What it had written to the first may arrive long after: the source has deleted those keys by then, and clients have changed them.
+ * Tracks the newest connection that has delivered keys for each slot. A slot has one source, which uses one connection
+ * until a request times out and it opens another.
+ *
+ * <p>Data written to the old connection may arrive much later. By then the source has deleted those keys, and clients
+ * may have changed them.
  */
 final class SlotSenders {
     private static final int[] NONE = {};
 
-    /** Most agents never take a key in here. */
+    /** Allocated on first use, because most agents never import a key through the gate. */
     private int[] newest = NONE;
 
     private int connections;
 
-    /** The number of a connection that has just come. */
+    /** Returns the number for a new connection. */
     int next() {
         return ++connections;
     }
 
-    /** Notes that a connection brings a key; returns whether it is the newest for its slot. */
+    /** Records that a connection delivers a key, and returns whether it is the newest connection for the key's slot. */
     boolean admits(int connection, Buffer key) {
         if (newest.length == 0) {
             newest = new int[KeySlot.SLOTS];

@@ -1,2 +1,2 @@
-/** The gate through which keys of other nodes come in: it answers for a key only when a replica has it too. */
+/** Relays keys that other nodes migrate to this node, and acknowledges each key only after a replica has it too. */
 package io.slotkeeper.agent.gate;

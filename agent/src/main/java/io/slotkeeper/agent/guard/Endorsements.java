@@ -24,8 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Questions between agents, over connections of their own: lines lead to coordinators, and these are asked when there is
- * none. One question, one connection: nothing is left over from a network that was cut meanwhile. All on the agent's
+ * Sends and serves peer lease requests over direct connections between agents. Peer leases are needed exactly when no
+ * coordinator is reachable, so the coordinator connections cannot be used.
+ *
+ * <p>Each request uses a new connection, so that no stale connection survives a network partition. Runs on the agent's
  * event loop.
  */
 final class Endorsements {
@@ -48,9 +50,9 @@ final class Endorsements {
                 .orElse(plain));
     }
 
-    /** Takes questions. */
+    /** Starts serving peer lease requests. */
     Future<Void> start(Function<EndorseRequest, EndorseReply> answers) {
-        // A peer that vanishes after connecting never closes its connection.
+        // Use an idle timeout, because a peer that vanishes after connecting never closes its connection.
         NetServerOptions plain =
                 new NetServerOptions().setIdleTimeout(CONNECT_TIMEOUT_MILLIS).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         return vertx.createNetServer(serving.identity()
@@ -62,19 +64,19 @@ final class Endorsements {
                 .onSuccess(this::listens)
                 .<Void>mapEmpty()
                 .recover(taken -> Future.failedFuture(new IllegalStateException(
-                        "the agent's port " + serving.endorsementPort() + " for endorsements cannot be used on "
-                                + serving.host() + " (" + taken.getMessage() + "); give another --endorsement-port",
+                        "the agent's port " + serving.endorsementPort() + " for peer leases cannot be used on " + serving.host() + " (" + taken.getMessage() + "); give another --endorsement-port",
                         taken)));
     }
 
     private void listens(NetServer listening) {
         server = Optional.of(listening);
-        // The first question of a JVM takes longer than one may. This one is about no node, so nothing is promised.
+        // Warm up with a request to this agent, because a JVM's first request would exceed the timeout. The request
+        // names no real node, so no lease is granted.
         NodeId nobody = new NodeId("0".repeat(40));
         ask(
                         new Endorser(nobody, serving.host(), listening.actualPort()),
                         new EndorseRequest(0, nobody, nobody, "", LeaseTiming.defaults()))
-                .onFailure(e -> LOG.debug("The agent has not answered its own question: {}", e.getMessage()));
+                .onFailure(e -> LOG.debug("The agent did not answer its own warm-up request: {}", e.getMessage()));
     }
 
     private static void answer(NetSocket socket, byte[] bytes, Function<EndorseRequest, EndorseReply> answers) {
@@ -82,7 +84,7 @@ final class Endorsements {
             Framing.write(socket, answers.apply(EndorseRequest.decode(bytes)).encode());
         } catch (MalformedEncodingException e) {
             LOG.warn(
-                    "A question for an endorsement from {} could not be read: {}",
+                    "Failed to decode a peer lease request from {}: {}",
                     socket.remoteAddress(),
                     e.getMessage());
             socket.close();
@@ -101,16 +103,16 @@ final class Endorsements {
         return server.map(NetServer::actualPort).orElse(0);
     }
 
-    /** Asks another agent. Fails when it gives no answer in time. */
+    /** Requests a peer lease from another agent. Fails if the peer does not reply in time. */
     Future<EndorseReply> ask(Endorser endorser, EndorseRequest request) {
         if (endorser.port() == 0) {
-            return Future.failedFuture("it takes no such questions");
+            return Future.failedFuture("the peer has no port for peer lease requests");
         }
-        // A later answer would give no right any more.
+        // A later reply would grant a lease that has already expired.
         long timeout = request.timing().leaseMillis();
         return client.connect(endorser.port(), endorser.host()).compose(socket -> {
             Promise<EndorseReply> reply = Promise.promise();
-            socket.closeHandler(closed -> reply.tryFail("it closed the connection"));
+            socket.closeHandler(closed -> reply.tryFail("the peer closed the connection"));
             Framing.read(socket, LONGEST, bytes -> complete(reply, bytes));
             Framing.write(socket, request.encode());
             return reply.future().timeout(timeout, TimeUnit.MILLISECONDS).onComplete(result -> socket.close());

@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shell around the core's {@link LeaseKeeper} and {@link Promises}: feeds them leases, answers, the node's state and the
- * time, and carries out what they decide. All on the agent's event loop.
+ * The I/O shell around the core's {@link LeaseKeeper} and {@link Promises}. Passes them leases, peer replies, the
+ * node's state and the time, and executes their decisions. Runs on the agent's event loop.
  */
 public final class LeaseGuard implements Guardian {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
@@ -64,20 +64,20 @@ public final class LeaseGuard implements Guardian {
     private Optional<Lines.Registration> leases = Optional.empty();
     private Runnable cpuLimitChanged = () -> {};
     private AgentIdentity identity;
-    /** The last process that this agent has killed by itself. */
+    /** The last process that this agent killed on its own initiative. */
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
 
     private Runnable unpause = () -> {};
     private long timer = -1;
     private boolean stopped;
     private long releasedNanos = Long.MIN_VALUE;
-    /** The highest rank of a term that orders or leases came of. */
+    /** The highest term, as a fencing token, of any accepted command or lease. */
     private long obeyed;
 
     /**
-     * Guards nothing before {@link #start}.
+     * Creates the guard, which is inactive until {@link #start}.
      *
-     * @param serving where other agents reach this one
+     * @param serving the address at which other agents reach this agent
      */
     public LeaseGuard(Vertx vertx, AgentEndpoints serving, NodeDriver driver, NodeSettings settings, DataMemory data) {
         this.vertx = vertx;
@@ -89,14 +89,14 @@ public final class LeaseGuard implements Guardian {
         this.cpuLimit = new CpuLimitWatch(vertx, () -> cpuLimitChanged.run());
     }
 
-    /** Takes leases for an agent process, and questions of other agents at a port. */
+    /** Starts receiving leases for this agent process and serving peer lease requests. */
     public Future<Void> start(Lines lines, AgentIdentity identity) {
         this.identity = identity;
         leases = Optional.of(lines.hear(identity.leaseAddress(), this::received));
         return endorsements.start(this::answer);
     }
 
-    /** Guards nothing any more, and leaves the node as it is. */
+    /** Stops guarding, without changing the node. */
     public Future<Void> stop() {
         stopped = true;
         vertx.cancelTimer(timer);
@@ -104,7 +104,7 @@ public final class LeaseGuard implements Guardian {
         return endorsements.stop();
     }
 
-    /** What the agent can do, for its reports. */
+    /** Returns the agent's fencing capabilities, for its node reports. */
     public Guarding guarding() {
         return new Guarding(
                 node.process().canKill(),
@@ -115,17 +115,17 @@ public final class LeaseGuard implements Guardian {
                 ViewDigest.ofNodes(keeper.askedReplicas()));
     }
 
-    /** The durations that the agent counts with. */
+    /** Returns the lease timing in effect. */
     public LeaseTiming timing() {
         return keeper.timing();
     }
 
-    /** A heartbeat has gone out, so many milliseconds after it was due. */
+    /** Called after each periodic heartbeat, with the milliseconds by which it was late. */
     public void beaten(long lateMillis) {
         cpuLimit.look(lateMillis >= HELD_UP_MILLIS);
     }
 
-    /** The node's state may have changed. */
+    /** Called when the node's state may have changed. */
     public void stateRead() {
         NodeState state = node.state();
         if (state.process() == ProcessState.GONE) {
@@ -153,13 +153,13 @@ public final class LeaseGuard implements Guardian {
                 step(new LeaseEvent.Granted(grant));
             }
         } catch (MalformedEncodingException e) {
-            LOG.warn("A lease could not be read: {}", e.getMessage());
+            LOG.warn("Failed to decode a lease: {}", e.getMessage());
         }
     }
 
     private EndorseReply answer(EndorseRequest request) {
         EndorseReply reply = promises.answer(request, node.state().view(), data, System.nanoTime());
-        LOG.debug("Asked to endorse {}: {} {}", request.primary(), reply.promised(), reply.text());
+        LOG.debug("Peer lease request for {}: granted={} {}", request.primary(), reply.promised(), reply.text());
         return reply;
     }
 
@@ -227,7 +227,7 @@ public final class LeaseGuard implements Guardian {
         releasedNanos = System.nanoTime();
         vertx.cancelTimer(timer);
         keeper = new LeaseKeeper(LeaseTiming.defaults());
-        // The new keeper guards nothing, but has to notice a restart before a repeated release.
+        // The new keeper guards nothing, but it must detect a restart that happens before a repeated release.
         node.state().view().ifPresent(this::seen);
     }
 
@@ -243,7 +243,7 @@ public final class LeaseGuard implements Guardian {
         } else if (effect instanceof LeaseEffect.Ask ask) {
             ask.endorsers().forEach(endorser -> ask(ask, endorser));
         } else if (effect instanceof LeaseEffect.Fence) {
-            LOG.warn("The node has neither a lease nor the endorsement of all its replicas' agents: it is fenced");
+            LOG.warn("Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
             fences.onLeaseExpired();
             fence();
         } else if (effect instanceof LeaseEffect.Refence) {
@@ -258,14 +258,15 @@ public final class LeaseGuard implements Guardian {
                     .waitedNanos(examine.runId())
                     .onSuccess(waited -> step(new LeaseEvent.Examined(examine.runId(), waited)));
         } else if (effect instanceof LeaseEffect.Kill kill) {
-            // An agent that was not run in time may have the answer to its fence unread behind its timers.
+            // Wait briefly: if the agent was scheduled late, the reply to its fence may still be unread because timers
+            // run first.
             vertx.setTimer(LAST_LOOK_MILLIS, fired -> killUnlessFenced(kill));
         }
     }
 
     private void killUnlessFenced(LeaseEffect.Kill kill) {
         if (!stopped && keeper.isFencing()) {
-            LOG.warn("The node is killed: {}", kill.reason().text());
+            LOG.warn("Killing the node: {}", kill.reason().text());
             killed = Optional.of(kill);
             node.process()
                     .kill(kill.runId())
@@ -277,7 +278,7 @@ public final class LeaseGuard implements Guardian {
         cpuLimitChanged = listener;
     }
 
-    /** Returns the note for the heartbeat that is being sent. */
+    /** Returns the agent's own status for the heartbeat that is being sent. */
     public AgentNote note() {
         return new AgentNote(
                 identity.name(),
@@ -308,7 +309,9 @@ public final class LeaseGuard implements Guardian {
                 });
     }
 
-    /** Until it may serve again, is nobody's business, or was killed: the keeper knows. */
+    /**
+     * Retries the fence until the keeper reports that the node may serve again, is no longer guarded, or was killed.
+     */
     private void fenceAgain() {
         if (!stopped && !keeper.mayServe(System.nanoTime())) {
             fence();
@@ -316,7 +319,7 @@ public final class LeaseGuard implements Guardian {
     }
 
     private void refence() {
-        LOG.warn("Somebody has lifted the node's fence. It is set again, since another node may serve its slots");
+        LOG.warn("The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");
         node.runAndRead(driver.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
     }
 
@@ -333,7 +336,10 @@ public final class LeaseGuard implements Guardian {
                 });
     }
 
-    /** Without a leader nobody else would. Only for that process, and while it may serve. */
+    /**
+     * Retries lifting the fence, because nothing else would lift it without a leader. Applies only to the same process,
+     * and only while it may serve.
+     */
     private void unfenceLater(Optional<String> run) {
         vertx.setTimer(UNFENCE_AGAIN_MILLIS, fired -> {
             if (stopped || keeper.isFenced() || !keeper.guards() || !run.equals(run())) {
@@ -356,6 +362,6 @@ public final class LeaseGuard implements Guardian {
         endorsements
                 .ask(endorser, request)
                 .onSuccess(reply -> step(new LeaseEvent.Answered(reply.round(), reply.node(), reply.promised())))
-                .onFailure(e -> LOG.debug("No endorsement from the agent of {}: {}", endorser.node(), e.getMessage()));
+                .onFailure(e -> LOG.debug("No peer lease from the agent of {}: {}", endorser.node(), e.getMessage()));
     }
 }

@@ -1,2 +1,2 @@
-/** The agent's part in leases: the shell around the core's lease keeper, and endorsements between agents. */
+/** The agent's side of leases: the I/O shell around the core's lease keeper, and peer leases between agents. */
 package io.slotkeeper.agent.guard;

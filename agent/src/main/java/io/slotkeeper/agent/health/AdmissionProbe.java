@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether the node admits clients at its announced address. The agent's own connection shows nothing of that: it may be local, or older
- * than a change of the settings. A new connection is tried only when a setting has changed, and for as long as it fails. All on the agent's event loop.
+ * Checks whether the node accepts clients at its announced address. The agent's own connection does not prove that,
+ * because it may be local or predate a settings change. A new connection is tried only after a setting has changed, and
+ * is retried for as long as it fails. Runs on the agent's event loop.
  */
 final class AdmissionProbe implements NodeConnection.Listener {
     private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
@@ -30,7 +31,7 @@ final class AdmissionProbe implements NodeConnection.Listener {
         this.options = options;
     }
 
-    /** The result of the last attempt. */
+    /** Returns the result of the last attempt. */
     Optional<WriteObstacle> obstacle() {
         return obstacle;
     }
@@ -38,8 +39,9 @@ final class AdmissionProbe implements NodeConnection.Listener {
     /**
      * Starts an attempt if one is due.
      *
-     * @param bind the server's setting of that name
-     * @param otherSettings any text that changes with the process and with the other settings that decide on admission
+     * @param bind the server's {@code bind} setting
+     * @param otherSettings any text that changes with the process and with the other settings that affect which clients
+     *     are accepted
      */
     void check(String bind, String otherSettings) {
         String settings = bind + " " + otherSettings;
@@ -66,7 +68,10 @@ final class AdmissionProbe implements NodeConnection.Listener {
         stop();
     }
 
-    /** Behind NAT the announced address may refuse the agent and still serve clients, so a refusal counts only with further evidence. */
+    /**
+     * Behind NAT, the announced address may refuse the agent and still serve clients, so a refusal counts only with
+     * further evidence.
+     */
     @Override
     public void failed(ConnectFailure failure, Throwable cause) {
         if (failure == ConnectFailure.REFUSED && (wasAdmitted || loopbackOnly)) {

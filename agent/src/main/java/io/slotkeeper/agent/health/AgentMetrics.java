@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** The agent's meters. Safe for any thread. */
+/** The agent's meters. Thread-safe. */
 public final class AgentMetrics {
-    /** Few fixed buckets: every node has an agent, and each kind of command has its own series. */
+    /** Uses few fixed buckets, because every node has an agent and each command type has its own series. */
     private static final Duration[] BUCKETS = LongStream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000)
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
@@ -27,12 +27,12 @@ public final class AgentMetrics {
     /**
      * Registers the meters.
      *
-     * @param nodeUp whether the node answers and can be used; asked at every scrape, on its thread
+     * @param nodeUp returns whether the node responds and is usable; called for every scrape, on the scraping thread
      */
     public AgentMetrics(MeterRegistry registry, BooleanSupplier nodeUp) {
         this.registry = registry;
         heartbeats = Counter.builder("slotkeeper.agent.heartbeats")
-                .description("Reports published to the coordinators")
+                .description("Heartbeats sent to the coordinators")
                 .register(registry);
         connections = Counter.builder("slotkeeper.agent.connections")
                 .description("Connections made to the node; all but the first are reconnects")
@@ -46,25 +46,25 @@ public final class AgentMetrics {
                 .register(registry);
     }
 
-    /** A report was published. */
+    /** Counts a heartbeat. */
     public void heartbeat() {
         heartbeats.increment();
     }
 
-    /** A connection to the node was made. */
+    /** Counts a new connection to the node. */
     public void connected() {
         connections.increment();
     }
 
-    /** A probe was answered. */
+    /** Records the round-trip time of a probe. */
     public void probe(long nanos) {
         probes.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** An order was answered. */
+    /** Records the result and duration of a command. */
     public void command(OrderType order, CommandReply.Result result, long micros) {
         Timer.builder("slotkeeper.agent.commands")
-                .description("Orders of the leader by kind and result")
+                .description("Commands from the leader, by type and result")
                 .serviceLevelObjectives(BUCKETS)
                 .tag("order", order.name().toLowerCase(Locale.ROOT))
                 .tag("result", result.name().toLowerCase(Locale.ROOT))

@@ -21,9 +21,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a node is asked about its condition, and what its answers mean. The server applies the same rules to its clients. Pure. */
+/**
+ * The queries for a node's condition, and the interpretation of their replies. The rules mirror those that the server
+ * applies to its clients. Stateless.
+ */
 final class ConditionQuestions {
-    /** Whether it takes writes and clients. */
+    /** The queries that show whether the node accepts writes and new clients. */
     static final List<Request> OBSTACLES = List.of(
             NodeRequests.of("INFO", "persistence"),
             NodeRequests.of("INFO", "clients"),
@@ -36,11 +39,11 @@ final class ConditionQuestions {
             NodeRequests.configGet("protected-mode"),
             NodeRequests.configGet("*port"));
 
-    /** What no replication and no gossip brings to other nodes. */
+    /** The queries for ACL users and function libraries, which neither replication nor gossip spreads to all nodes. */
     static final List<Request> BELONGINGS =
             List.of(NodeRequests.of("ACL", "LIST"), NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
 
-    /** Enough to tell two versions apart, and too little to find a password by. */
+    /** Long enough to distinguish two versions, and too short to recover a password. */
     private static final int DIGEST_BYTES = 3;
 
     private static final String NAME = "library_name";
@@ -50,7 +53,7 @@ final class ConditionQuestions {
 
     private ConditionQuestions() {}
 
-    /** The answers to {@link #OBSTACLES}. */
+    /** Returns what keeps the node from accepting writes or clients, given the replies to {@link #OBSTACLES}. */
     static Optional<WriteObstacle> obstacle(List<NodeReply> replies) {
         if (replies.stream().limit(4).anyMatch(NodeReply::isError)) {
             return Optional.empty();
@@ -84,7 +87,7 @@ final class ConditionQuestions {
                 : Optional.empty();
     }
 
-    /** A volatile policy evicts only keys with a TTL. */
+    /** Returns whether the node has keys that it may evict. A volatile policy evicts only keys with a TTL. */
     private static boolean canEvict(String policy, String keyspace) {
         if (policy.startsWith("volatile-")) {
             return KEYS_WITH_TTL.matcher(keyspace).find();
@@ -92,12 +95,12 @@ final class ConditionQuestions {
         return policy.startsWith("allkeys-") && Keyspace.parse(keyspace).keys() > 0;
     }
 
-    /** The {@code bind} setting among the answers to {@link #OBSTACLES}. */
+    /** Returns the {@code bind} setting from the replies to {@link #OBSTACLES}. */
     static String bind(List<NodeReply> replies) {
         return setting(replies.get(7));
     }
 
-    /** The other settings among those answers that decide which connections are accepted. */
+    /** Returns the other settings from those replies that affect which connections are accepted. */
     static String admission(List<NodeReply> replies) {
         return setting(replies.get(8)) + new TreeMap<>(replies.get(9).fields());
     }
@@ -106,13 +109,16 @@ final class ConditionQuestions {
         return reply.size() == 2 ? reply.element(1).text() : "";
     }
 
-    /** The first answer to {@link #BELONGINGS}; absent when the agent's user may not read it. */
+    /**
+     * Returns a digest per user from the first reply to {@link #BELONGINGS}; empty if the agent's user may not run
+     * {@code ACL LIST}.
+     */
     static Optional<Map<String, String>> users(NodeReply reply) {
-        // Passwords stand in the order in which they were added.
+        // Sort the words, because passwords are listed in the order in which they were added.
         return users(reply, line -> Arrays.stream(line.split(" ", -1)).sorted().collect(Collectors.joining(" ")));
     }
 
-    /** The same, by what the rules mean. */
+    /** Returns a digest per user of the canonical form of its rules. */
     static Optional<Map<String, String>> userRules(NodeReply reply) {
         return users(reply, AclRules::canonical);
     }
@@ -131,7 +137,7 @@ final class ConditionQuestions {
         return Optional.of(users);
     }
 
-    /** The second answer to {@link #BELONGINGS}; absent before Redis 7.0. */
+    /** Returns a digest per library from the second reply to {@link #BELONGINGS}; empty before Redis 7.0. */
     static Optional<Map<String, String>> libraries(NodeReply reply) {
         if (reply.isError()) {
             return Optional.empty();
@@ -141,7 +147,7 @@ final class ConditionQuestions {
             Map<String, String> fields = reply.element(i).fields();
             libraries.put(fields.getOrDefault(NAME, ""), digest(fields.getOrDefault(CODE, "")));
         }
-        // The agents' own: it tells of each shard's data, so it is nowhere the same.
+        // Skip the agents' own library: it holds each shard's replication history, so it always differs.
         libraries.remove(LineageNote.LIBRARY);
         return Optional.of(libraries);
     }
@@ -151,7 +157,7 @@ final class ConditionQuestions {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is missing from this Java runtime", e);
         }
     }
 }

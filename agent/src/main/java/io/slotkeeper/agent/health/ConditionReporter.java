@@ -23,11 +23,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Checks what clients would meet at the node, about once a second, for the agent's heartbeats. All on the agent's event loop. */
+/**
+ * Checks about once per second for problems that clients would see on the node, and passes the result to the
+ * heartbeats. Runs on the agent's event loop.
+ */
 public final class ConditionReporter {
     private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
 
-    /** Many users or much code are read again only so often. */
+    /** The read interval for a node with many users and function libraries. */
     private static final long LARGE_NANOS = 60_000_000_000L;
 
     private static final int LARGE = 200;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /health/live}, {@code /health/ready} and {@code /metrics}. Live: the event loop runs. Ready:
- * the node answers and can be used. Metrics want the token that coordinators want for reading.
+ * Serves {@code /health/live}, {@code /health/ready} and {@code /metrics}. Live means that the event loop runs. Ready
+ * means that the node responds and is usable. Metrics require the same read token as the coordinators.
  */
 public final class HealthServer {
     private final String host;
@@ -23,12 +23,12 @@ public final class HealthServer {
     private final HttpServer server;
 
     /**
-     * Nothing listens yet.
+     * Creates the server without listening.
      *
-     * @param host address to bind to
-     * @param access how it is guarded; closed with the server
-     * @param notReady why the agent is not ready; absent when it is
-     * @param scrape all metrics in the Prometheus text format
+     * @param host the bind address
+     * @param access the access control; closed with the server
+     * @param notReady supplies the reason why the agent is not ready; empty if it is ready
+     * @param scrape supplies all metrics in the Prometheus text format
      */
     public HealthServer(
             Vertx vertx, String host, Access access, Supplier<Optional<String>> notReady, Supplier<String> scrape) {
@@ -41,7 +41,7 @@ public final class HealthServer {
         this.server = vertx.createHttpServer(options);
     }
 
-    /** Listens. Fails with the port and the remedy in its text when the port is taken. */
+    /** Starts listening. If the port is in use, fails with a message that names the port and the fix. */
     public Future<Void> start(int port) {
         return server.requestHandler(this::answer)
                 .listen(port, host)
@@ -64,7 +64,7 @@ public final class HealthServer {
             case "/health/ready" ->
                 notReady.get().ifPresentOrElse(why -> text(request, 503, why), () -> text(request, 200, "ready"));
             case "/metrics" -> metrics(request);
-            default -> text(request, 404, "there are /health/live, /health/ready and /metrics here");
+            default -> text(request, 404, "not found; the available paths are /health/live, /health/ready and /metrics");
         }
     }
 
@@ -75,7 +75,7 @@ public final class HealthServer {
             request.response().end(scrape.get());
         } else {
             request.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
-            text(request, 401, "this needs a token of the agent's --api-tokens-file: send Authorization: Bearer TOKEN");
+            text(request, 401, "a token from the agent's --api-tokens-file is required: send Authorization: Bearer TOKEN");
         }
     }
 

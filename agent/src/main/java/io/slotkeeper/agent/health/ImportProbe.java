@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Watches the marker key of {@code slotkeeper import} on the primary that owns its slot. All on the agent's event loop. */
+/**
+ * Watches the marker key of {@code slotkeeper import} on the primary that owns its slot. Runs on the agent's event
+ * loop.
+ */
 final class ImportProbe {
     private static final int SLOT = KeySlot.of(UnfinishedImport.KEY.getBytes(StandardCharsets.US_ASCII));
     /** Unlike EXISTS and GET, this does not count as a keyspace miss in the server's statistics. */
     private static final List<Request> EXISTS = List.of(NodeRequests.of("MEMORY", "USAGE", UnfinishedImport.KEY));
-    /** The source and a counter come first in the marker. */
+    /** Reads only the start of the marker, which holds the source and a counter. */
     private static final List<Request> READ = List.of(NodeRequests.of("GETRANGE", UnfinishedImport.KEY, "0", "511"));
 
     private static final Pattern SOURCE = Pattern.compile("\"source\"\\s*:\\s*\"(rediss?://[\\w.:%\\[\\]-]+)\"");
@@ -34,7 +37,7 @@ final class ImportProbe {
         this.node = node;
     }
 
-    /** Reads the marker. Never fails: without an answer, the previous result stands. */
+    /** Reads the marker. Never fails: without a reply, the previous result stays in effect. */
     Future<Void> check(Optional<NodeView> view) {
         if (view.filter(now -> now.role() == NodeRole.PRIMARY && now.slots().contains(SLOT))
                 .isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Tells what the node has to do, every two seconds while it answers. All on the agent's event loop. */
+/** Reports the node's load about every two seconds while the node responds. Runs on the agent's event loop. */
 public final class LoadReporter {
     private static final long TELL_MILLIS = 7 * Rhythm.AT_REST_MILLIS;
     private static final List<Request> QUESTIONS = List.of(
@@ -28,12 +28,15 @@ public final class LoadReporter {
             NodeRequests.of("INFO", "stats"),
             NodeRequests.of("INFO", "commandstats"),
             NodeRequests.INFO_REPLICATION);
-    /** Connections of the agent: for its probes, for what it keeps in the data, and for these statistics. */
+    /**
+     * The number of the agent's own connections: for probes, for the replication history marker, and for these
+     * statistics.
+     */
     private static final long OWN_CONNECTIONS = 3;
 
     private static final Pattern CALLS =
             Pattern.compile("(?m)^cmdstat_([a-z0-9_.-]+)(?:\\|[^:]+)?:calls=([0-9]{1,18}),");
-    /** What agents, replicas and client libraries ask all the time, whether there is anything to do or not. */
+    /** The commands that agents, replicas and client libraries send even when there is no application traffic. */
     private static final Set<String> IDLE_TALK = Set.of(
             "acl",
             "asking",
@@ -61,13 +64,17 @@ public final class LoadReporter {
     private Optional<Rhythm> rhythm = Optional.empty();
 
     /**
-     * What the server has counted since it started.
+     * The server's counters since its start.
      *
-     * @param commands without idle talk
+     * @param commands the number of commands, excluding {@link #IDLE_TALK}
      */
     private record Counters(long atNanos, long commands, long evictions) {}
 
-    /** @param tell gets the figures of {@link NodeLoad} */
+    /**
+     * Creates the reporter without starting it.
+     *
+     * @param tell receives the stats of {@link NodeLoad}
+     */
     public LoadReporter(Vertx vertx, NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> tell) {
         this.vertx = vertx;
         this.node = node;
@@ -83,7 +90,7 @@ public final class LoadReporter {
         rhythm.ifPresent(Rhythm::stop);
     }
 
-    /** The node took so long to answer. */
+    /** Records the round-trip time of a probe. */
     public void answered(long nanos) {
         slowestNanos = Math.max(slowestNanos, nanos);
     }
@@ -119,7 +126,7 @@ public final class LoadReporter {
         tell.accept(figures);
     }
 
-    /** Of {@code INFO commandstats}: how many commands had to do with data. */
+    /** Returns the number of data commands in an {@code INFO commandstats} reply. */
     static long operations(String statistics) {
         return CALLS.matcher(statistics)
                 .results()
@@ -137,7 +144,7 @@ public final class LoadReporter {
         before = Optional.of(now);
     }
 
-    /** 0 when the server has begun to count anew. */
+    /** Returns the rate per second; 0 if the server's counters were reset. */
     private static long perSecond(long counted, long nanos) {
         return Math.max(0, Math.round(counted * 1e9 / nanos));
     }

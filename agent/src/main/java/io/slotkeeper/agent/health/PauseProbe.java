@@ -8,24 +8,31 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * Notices a {@code CLIENT PAUSE WRITE}, which most servers do not report. They hold back every script during such a pause, also one that does nothing,
- * while they answer the agent's other questions. All on the agent's event loop.
+ * Detects a {@code CLIENT PAUSE WRITE}, which most servers do not report. During such a pause a server blocks every
+ * script, even an empty one, but still answers the agent's other queries. Runs on the agent's event loop.
  */
 final class PauseProbe {
     private static final Request EMPTY_SCRIPT = NodeRequests.of("EVAL", "return 0", "0");
-    /** The pauses of a switchover or a slot migration are much shorter than this many checks. */
+    /**
+     * The number of unanswered checks that indicates a pause. The pauses of a switchover or a slot migration are much
+     * shorter.
+     */
     private static final int CHECKS = 2;
 
     private final NodeCommands side;
     private Future<?> answer = Future.succeededFuture();
     private int unansweredChecks;
 
-    /** @param side a connection that may be blocked for long */
+    /**
+     * Creates the probe.
+     *
+     * @param side a connection that may stay blocked for a long time
+     */
     PauseProbe(NodeCommands side) {
         this.side = side;
     }
 
-    /** To be called each time the node has answered on the main connection. */
+    /** Returns an obstacle if writes are paused. Call each time the node has replied on the main connection. */
     Optional<WriteObstacle> check() {
         if (answer.isComplete()) {
             unansweredChecks = 0;

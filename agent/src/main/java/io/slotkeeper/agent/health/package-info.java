@@ -1,2 +1,4 @@
-/** The agent's metrics and its optional HTTP server for probes and scrapes. */
+/**
+ * The agent's metrics, its checks of the node's condition, and its optional HTTP server for health probes and scrapes.
+ */
 package io.slotkeeper.agent.health;

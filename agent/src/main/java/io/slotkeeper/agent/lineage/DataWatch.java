@@ -25,11 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads where the node's data comes from, and notes in the data of a primary how far it is, twice a second while it changes. The note is the
- * code of a function library that does nothing: no key, so clients that count, list or flush keys do not meet it, and yet it is in every
- * copy, dump and append-only file.
+ * Reads the replication history of the node's data, and writes a position marker into a primary's data twice per second
+ * while the data changes.
  *
- * <p>Over a connection of its own: the note is a write, and waits while somebody has paused writes. All on the agent's event loop.
+ * <p>The marker is the code of a function library that does nothing. It is not a key, so clients that count, list or
+ * flush keys never see it, yet it is part of every full sync, RDB and AOF.
+ *
+ * <p>Uses a separate connection, because writing the marker blocks while writes are paused. Runs on the agent's event
+ * loop.
  */
 public final class DataWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DataWatch.class);
@@ -47,17 +50,18 @@ public final class DataWatch {
     private final DataMemory memory = new DataMemory();
     private boolean asking;
     private boolean examining;
-    /** Why a replica gets nothing from its primary; empty when it does. */
+    /** The reason why a replica receives nothing from its primary; empty if replication works. */
     private String linkTrouble = "";
 
     private long askedNanos = System.nanoTime() - ROUND_NANOS;
-    /** The node's own count of changes when the last note was in its data. */
+    /** The node's {@code rdb_changes_since_last_save} right after the last marker was written. */
     private long notedChanges = -1;
 
     /**
-     * Watches nothing yet.
+     * Creates the watch without sending anything.
      *
-     * @param listener gets a report at least once a second, and when another process or history is found
+     * @param listener receives a report at least once per second, and whenever the process or the replication history
+     *     changes
      */
     public DataWatch(Vertx vertx, AgentOptions options, Consumer<DataReport> listener) {
         this.agent = options.name();
@@ -66,7 +70,7 @@ public final class DataWatch {
         this.listener = listener;
     }
 
-    /** The node has answered. */
+    /** Called after every probe, when the node's state may have changed. */
     public void stateRead(NodeState state) {
         state.view().ifPresent(memory::seen);
         if (state.process() == ProcessState.UP && !asking) {
@@ -74,12 +78,12 @@ public final class DataWatch {
         }
     }
 
-    /** See {@link DataMemory#ordered}. */
+    /** Passes a command that is about to be executed to {@link DataMemory#ordered}. */
     public void ordered(GuardedOrder command) {
         memory.ordered(command.order(), command.guard().epoch());
     }
 
-    /** What is known of the node's data. */
+    /** Returns what is known about the node's data. */
     public DataMemory memory() {
         return memory;
     }
@@ -89,7 +93,7 @@ public final class DataWatch {
         if (memory.isDue(view, now - askedNanos)) {
             asking = true;
             askedNanos = now;
-            look(view).onComplete(done -> asking = false).onFailure(e -> LOG.debug("Nothing is known of the data", e));
+            look(view).onComplete(done -> asking = false).onFailure(e -> LOG.debug("Failed to read the node's replication history", e));
         }
     }
 
@@ -101,7 +105,7 @@ public final class DataWatch {
             InfoReply server = InfoReply.parse(replies.get(0).text());
             InfoReply replication = InfoReply.parse(replies.get(1).text());
             if (!server.text("run_id").equals(view.runId())) {
-                // The connections lead to two processes: one of them is about to break.
+                // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();
             }
             long changes = InfoReply.parse(replies.get(2).text()).number("rdb_changes_since_last_save", 0);
@@ -130,12 +134,15 @@ public final class DataWatch {
             examining = true;
             links.examine(node, replication)
                     .onSuccess(found -> linkTrouble = found)
-                    .onFailure(e -> LOG.debug("The link to the primary could not be examined", e))
+                    .onFailure(e -> LOG.debug("Failed to diagnose the link to the primary", e))
                     .onComplete(done -> examining = false);
         }
     }
 
-    /** An old server, or one that does not let the agent, keeps no lineage. */
+    /**
+     * Parses the replication history. Returns empty if the server is too old for functions or denies the agent access
+     * to them.
+     */
     private static Optional<Lineage> lineage(NodeReply libraries) {
         if (libraries.isError()) {
             return Optional.empty();
@@ -161,9 +168,10 @@ public final class DataWatch {
         return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
                 .map(replies -> {
                     if (replies.get(0).isError()) {
-                        // As any other write, for example when memory is used up. The next round tries again.
+                        // The marker can fail like any other write, for example when memory is full. The next check
+                        // retries.
                         LOG.debug(
-                                "The node did not take the note: {}",
+                                "The node rejected the replication history marker: {}",
                                 replies.get(0).error());
                     } else {
                         notedChanges = changes + 1;

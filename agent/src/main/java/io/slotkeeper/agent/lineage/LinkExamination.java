@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds out why a replica's link to its primary is down: does what the replica does, with the user and password that it logs in with. Those
- * are never told to anybody. All on the agent's event loop.
+ * Diagnoses why a replica's link to its primary is down, by connecting to the primary with the replica's
+ * {@code masteruser} and {@code masterauth}. Those values are never logged or reported. Runs on the agent's event loop.
  */
 final class LinkExamination {
     private static final long PATIENCE_SECONDS = 2;
-    /** A replica that has just started has never been linked either. */
+    /** The grace period after startup, during which it is normal that the link has never been up. */
     private static final long START_SECONDS = 10;
 
     private final Vertx vertx;
@@ -31,7 +31,10 @@ final class LinkExamination {
         this.options = options;
     }
 
-    /** Whether a link has been down for so long that something must be wrong; a copy that is under way is nothing wrong. */
+    /**
+     * Returns whether the link has been down long enough to indicate a problem. A full sync in progress is not a
+     * problem.
+     */
     static boolean isDue(InfoReply replication, long uptimeSeconds) {
         if (replication.isPrimary() || replication.linkUp() || replication.number("master_sync_in_progress", 0) != 0) {
             return false;
@@ -40,7 +43,7 @@ final class LinkExamination {
         return down < 0 ? uptimeSeconds >= START_SECONDS : down >= PATIENCE_SECONDS;
     }
 
-    /** A clause with cause and remedy. */
+    /** Returns a clause that names the cause and the fix. */
     Future<String> examine(NodeCommands node, InfoReply replication) {
         String primary = replication.text("master_host") + ":" + replication.text("master_port");
         RedisAddress address =
@@ -51,8 +54,7 @@ final class LinkExamination {
                 .map(replies -> judge(replies, primary))
                 .recover(failure -> failure instanceof NodeLostException
                         ? Future.succeededFuture(
-                                "nothing answers at " + primary + " as its agent tries it: look at the network"
-                                        + " between them, and with TLS at the certificates")
+                                "the replica's agent cannot reach " + primary + ": check the network" + " between the two nodes and, with TLS, the certificates")
                         : Future.failedFuture(failure))
                 .eventually(there::close);
     }
@@ -69,15 +71,13 @@ final class LinkExamination {
     private static String judge(List<NodeReply> replies, String primary) {
         if (replies.size() > 1 && replies.get(0).isError()) {
             return primary
-                    + " refuses the user and password that it logs in with: set its masteruser and masterauth to some that "
-                    + primary + " takes";
+                    + " rejects the replica's user and password: set the replica's masteruser and masterauth to credentials that " + primary + " accepts";
         }
         if (replies.get(replies.size() - 1).isError("NOAUTH")) {
-            return primary + " wants a password, and it has none: set its masterauth";
+            return primary + " requires a password, but the replica has none: set the replica's masterauth";
         }
         return primary
-                + " lets it log in, and the copy breaks off: the logs of both say why, mostly client-output-buffer-limit for"
-                + " replicas at the primary, a full disk, or a right that the user of masteruser lacks";
+                + " accepts the replica's login, but the sync fails: check both server logs; common causes are the primary's" + " client-output-buffer-limit for replicas, a full disk, or a permission that the masteruser lacks";
     }
 
     private static String value(NodeReply setting) {

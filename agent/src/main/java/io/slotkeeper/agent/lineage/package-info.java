@@ -1,2 +1,2 @@
-/** How old the node's data is: read from the data, and noted in it; and why a replica gets no newer data. */
+/** Reads and writes the marker that shows how recent the node's data is, and diagnoses broken replication links. */
 package io.slotkeeper.agent.lineage;

@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A connection of the Vert.x Redis Client to the agent's node, for users, settings, functions and statistics. It is opened on demand. The commands
- * of one call use one connection and are never sent again, so a restart of the server fails the call. Runs on the agent's event loop.
+ * A Vert.x Redis Client connection to the agent's node, for users, settings, functions and statistics. The connection
+ * is opened on demand. The commands of one call share one connection and are never resent, so a server restart fails
+ * the call. Runs on the agent's event loop.
  *
- * <p>The client gets no credentials, so that no URI or option can reveal them. This class sends {@code AUTH} itself, with the current password.
+ * <p>The client gets no credentials, so that no URI or option can reveal them. This class sends {@code AUTH} itself,
+ * with the current password.
  */
 public final class ClientConnection implements NodeCommands {
-    /** Several times the number of declarations. */
+    /** Several times the number of managed users, settings and functions. */
     private static final int MAX_PENDING_COMMANDS = 4096;
 
     private final Vertx vertx;
@@ -27,12 +29,12 @@ public final class ClientConnection implements NodeCommands {
     private final RedisOptions clientOptions;
     private Optional<Session> session = Optional.empty();
 
-    /** Opens nothing yet. */
+    /** Creates the instance without connecting. */
     public ClientConnection(Vertx vertx, AgentOptions options) {
         this.vertx = vertx;
         this.options = options;
-        // The handshake is HELLO 2. The alternative, PING, fails while the server is busy or its default user has no
-        // rights.
+        // Use HELLO 2 as the handshake. The alternative, PING, fails while the server is busy or its default user has
+        // no permissions.
         this.clientOptions = new RedisOptions()
                 .setPreferredProtocolVersion(ProtocolVersion.RESP2)
                 .setMaxWaitingHandlers(MAX_PENDING_COMMANDS)
@@ -47,13 +49,13 @@ public final class ClientConnection implements NodeCommands {
             session = Optional.of(new Session());
         }
         Session current = session.get();
-        // A slow attempt continues for the next caller.
+        // After a timeout the connection attempt continues, and the next caller can use it.
         return TimeLimit.within(vertx, options.timing().connectTimeout().toMillis(), current.ready)
                 .recover(failure -> Future.failedFuture(NodeLostException.unconnected(options.redis(), failure)))
                 .compose(connection -> current.send(connection, requests));
     }
 
-    /** Closes the connection; the next use opens another. */
+    /** Closes the connection. The next call opens a new one. */
     public void close() {
         session.ifPresent(Session::close);
     }
@@ -73,7 +75,7 @@ public final class ClientConnection implements NodeCommands {
                                 isEncrypted() ? options.tls().orElseThrow().secure(net) : net));
     }
 
-    /** One connection. It has its own client, because a client reads the certificates only once. */
+    /** One connection. Each session has its own client, because a client reads the certificates only once. */
     private final class Session {
         final Future<RedisConnection> ready;
         boolean closed;
@@ -93,7 +95,7 @@ public final class ClientConnection implements NodeCommands {
 
         private Future<RedisConnection> connect(String endpoint) {
             if (closed) {
-                return Future.failedFuture("closed while its address was resolved");
+                return Future.failedFuture("the connection was closed while its address was being resolved");
             }
             client = Optional.of(newClient(endpoint));
             return client.get().connect();
@@ -106,10 +108,10 @@ public final class ClientConnection implements NodeCommands {
                     .orElse(Future.succeededFuture());
         }
 
-        /** Does not use the client's batch, which discards all replies if one is an error. */
+        /** Sends the requests individually, because the client's batch API discards all replies if one is an error. */
         Future<List<NodeReply>> send(RedisConnection connection, List<Request> requests) {
             if (loginRefused) {
-                // The server may know the password by now, or the agent may have a new one.
+                // Retry the login: the server may accept the password by now, or the agent may have a new password.
                 logIn(connection);
             }
             List<Future<NodeReply>> replies = requests.stream()
@@ -123,7 +125,7 @@ public final class ClientConnection implements NodeCommands {
                     });
         }
 
-        /** Closes the client a little later: if the server has died, reporting that comes first. */
+        /** Closes the client after a short delay. If the server has died, reporting that has priority. */
         private void abandon() {
             if (!closed) {
                 closed = true;

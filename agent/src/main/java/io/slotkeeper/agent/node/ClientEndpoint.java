@@ -7,7 +7,10 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** Writes a node's address as the URI that the Vert.x Redis Client requires. It never contains credentials. Stateless. */
+/**
+ * Formats a node's address as the URI that the Vert.x Redis Client requires. The URI never contains credentials.
+ * Stateless.
+ */
 final class ClientEndpoint {
     private ClientEndpoint() {}
 
@@ -19,7 +22,7 @@ final class ClientEndpoint {
                             ? new URI("unix", "", address.path(), null, null).toString()
                             : tcp(scheme, address.host(), address.port()));
         } catch (URISyntaxException notAllowedInUri) {
-            // Container names often have an underscore.
+            // Container names often contain an underscore, which a URI host does not allow. Use the IP address instead.
             return vertx.executeBlocking(
                     () -> tcp(scheme, InetAddress.getByName(address.host()).getHostAddress(), address.port()), false);
         }

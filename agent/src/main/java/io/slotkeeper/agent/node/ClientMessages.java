@@ -14,14 +14,15 @@ import java.util.Objects;
 final class ClientMessages {
     private ClientMessages() {}
 
-    /** Initializes the client's table of several hundred commands, so that this does not delay heartbeats later. */
+    /** Loads the client's table of several hundred commands now, so that loading it does not delay heartbeats later. */
     static void load() {
         Objects.requireNonNull(Command.HELLO);
     }
 
-    /** Sends one command. An error of the server is a reply; the future fails only if the connection does. */
+    /** Sends one command. A server error is returned as a reply; the future fails only if the connection fails. */
     static Future<NodeReply> exchange(RedisConnection connection, Request request) {
-        // A command from the client's table has an arity, and the message for a mismatch contains the arguments.
+        // Avoid the client's predefined commands: they check the arity, and the error message for a mismatch contains
+        // the arguments.
         var converted = io.vertx.redis.client.Request.cmd(Command.create(request.toString()));
         request.arguments().forEach(converted::arg);
         return connection
@@ -32,7 +33,10 @@ final class ClientMessages {
                         : Future.failedFuture(failure));
     }
 
-    /** The client reports a closed connection and a malformed reply with the type that it also uses for errors of the server. */
+    /**
+     * Returns whether the server sent the error. The client uses the same type for a closed connection and a malformed
+     * reply.
+     */
     private static boolean isFromServer(Response error) {
         String text = error.toString();
         return !text.equals("CONNECTION_CLOSED") && !text.startsWith("ILLEGAL_STATE");

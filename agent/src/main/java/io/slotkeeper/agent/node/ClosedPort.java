@@ -9,14 +9,18 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 
 /**
- * Finds out without waiting that nobody listens at a port of this host: its kernel refuses a connection within the call that asks for one. Vert.x
- * takes several turns of the event loop to say the same, and a failover waits for it. Stateless; never blocks.
+ * Detects without waiting that a local port is closed: the kernel refuses the connection within the connect call.
+ * Vert.x needs several event loop iterations to report the same result, which would delay a failover. Stateless; never
+ * blocks.
  */
 final class ClosedPort {
 
     private ClosedPort() {}
 
-    /** The refusal; empty where there is none at once, and for addresses that would have to be looked up. */
+    /**
+     * Tries to connect and returns the refusal; empty if there is no immediate refusal or the host name would need a
+     * DNS lookup.
+     */
     static Optional<IOException> refusal(RedisAddress address) {
         InetAddress host = NetUtil.createInetAddressFromIpAddressString(address.host());
         if (host == null) {

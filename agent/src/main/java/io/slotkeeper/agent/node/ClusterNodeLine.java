@@ -16,20 +16,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One line of {@code CLUSTER NODES}: what the node that was asked believes of another.
+ * One line of {@code CLUSTER NODES}: the queried node's view of one node.
  *
- * @param id its node id
- * @param host its address, empty while unknown
- * @param port its client port
- * @param busPort its cluster bus port
- * @param hostname the name that it tells clients besides its address, empty when it has none
- * @param flags as Redis writes them
- * @param primary the primary it follows
- * @param configEpoch its config epoch
- * @param connected whether the node that was asked has a connection to it
- * @param pingPending whether that node waits for its answer to a ping
- * @param slots the slots it owns; open migrations do not count
- * @param openSlots its open migrations; a node tells only its own
+ * @param id the node ID
+ * @param host the node's address; empty while unknown
+ * @param port the client port
+ * @param busPort the cluster bus port
+ * @param hostname the host name that the node announces to clients in addition to its address; empty if it has none
+ * @param flags the flags as Redis prints them
+ * @param primary the primary from which the node replicates
+ * @param configEpoch the node's config epoch
+ * @param connected whether the queried node has a cluster bus link to this node
+ * @param pingPending whether the queried node is waiting for this node's pong
+ * @param slots the slots that the node owns, ignoring IMPORTING and MIGRATING states
+ * @param openSlots the slots in IMPORTING or MIGRATING state; a node lists only its own
  */
 public record ClusterNodeLine(
         NodeId id,
@@ -45,16 +45,18 @@ public record ClusterNodeLine(
         SlotSet slots,
         List<OpenSlotGroup> openSlots) {
     private static final int FIXED_WORDS = 8;
-    /** After the number: {@code [slot->-id]} is on its way out, {@code [slot-<-id]} on its way in. */
+    /**
+     * Matches the part after the slot number: {@code [slot->-id]} is MIGRATING, and {@code [slot-<-id]} is IMPORTING.
+     */
     private static final Pattern WAY = Pattern.compile("-([<>])-([0-9a-f]{40})\\]");
 
     static ClusterNodeLine parse(String line) {
         String[] words = line.strip().split(" ", -1);
         if (words.length < FIXED_WORDS) {
             throw new IllegalArgumentException(
-                    "'" + line + "' is not a line of CLUSTER NODES; it has fewer than " + FIXED_WORDS + " words");
+                    "'" + line + "' is not a line of CLUSTER NODES; it has fewer than " + FIXED_WORDS + " fields");
         }
-        // host:port@busport[,hostname[,name=value…]]; the host may hold colons (IPv6) or be empty.
+        // The format is host:port@busport[,hostname[,name=value…]]. The host may contain colons (IPv6) or be empty.
         String[] addresses = words[1].split(",", -1);
         String address = addresses[0];
         int at = address.indexOf('@');
@@ -74,25 +76,28 @@ public record ClusterNodeLine(
                 openSlots(words));
     }
 
-    /** Whether this line is about the node that was asked. */
+    /** Returns whether this line describes the queried node. */
     public boolean myself() {
         return flags.contains("myself");
     }
 
     /**
-     * Whether the node that was asked cannot reach this one. A connection attempt to an address that drops packets is listed as {@code connected},
-     * so only the failure flags show that case. {@code fail} stays set for a while after a node is back, but pings are answered then.
+     * Returns whether the queried node cannot reach this node. A connection attempt to an address that drops packets is
+     * listed as {@code connected}, so only the failure flags reveal that case. {@code fail} stays set for a while after
+     * a node is back, but no ping is pending then.
      */
     public boolean unreachable() {
         return !connected || (pingPending && (flags.contains("fail?") || flags.contains("fail")));
     }
 
-    /** Whether the nodes have shaken hands and know each other's address. */
+    /** Returns whether the handshake is complete and the node's address is known. */
     public boolean known() {
         return !inHandshake() && !flags.contains("noaddr");
     }
 
-    /** Whether the nodes have not shaken hands yet; its id is not its own then. */
+    /**
+     * Returns whether the handshake is still in progress. Until it completes, {@link #id} is not the node's real ID.
+     */
     public boolean inHandshake() {
         return flags.contains("handshake");
     }
@@ -107,7 +112,10 @@ public record ClusterNodeLine(
         return SlotSet.of(ranges);
     }
 
-    /** Slots of a move differ in their number only. */
+    /**
+     * Groups the IMPORTING and MIGRATING slots by direction and remote node. The entries of one migration differ only
+     * in the slot number.
+     */
     private static List<OpenSlotGroup> openSlots(String[] words) {
         Map<String, BitSet> ways = new LinkedHashMap<>();
         for (int i = FIXED_WORDS; i < words.length; i++) {
@@ -131,7 +139,7 @@ public record ClusterNodeLine(
         return open;
     }
 
-    /** The slots that it has marked as on their way in. */
+    /** Returns the slots that the node has in IMPORTING state. */
     public SlotSet imports() {
         return OpenSlotGroup.all(openSlots.stream()
                 .filter(open -> open.direction() == Direction.IMPORTING)

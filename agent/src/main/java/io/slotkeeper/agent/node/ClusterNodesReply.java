@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What {@code CLUSTER NODES} says.
+ * A parsed {@code CLUSTER NODES} reply.
  *
- * @param lines one for each node, in the node's order
+ * @param lines one line per node, in the order of the reply
  */
 public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     public ClusterNodesReply {
@@ -23,7 +23,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     /**
      * Parses the reply.
      *
-     * @throws IllegalArgumentException for a line of another form, or when the node does not list itself
+     * @throws IllegalArgumentException if a line is malformed or the node does not list itself
      */
     public static ClusterNodesReply parse(String text) {
         ClusterNodesReply reply = new ClusterNodesReply(text.lines()
@@ -31,23 +31,26 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
                 .map(ClusterNodeLine::parse)
                 .toList());
         if (reply.lines.stream().noneMatch(ClusterNodeLine::myself)) {
-            throw new IllegalArgumentException("CLUSTER NODES does not list the node that was asked");
+            throw new IllegalArgumentException("CLUSTER NODES has no line with the myself flag");
         }
         return reply;
     }
 
-    /** The line about the node that was asked. */
+    /** Returns the line that describes the queried node. */
     public ClusterNodeLine myself() {
         return first(ClusterNodeLine::myself).orElseThrow();
     }
 
     /**
-     * The primary that the node follows. None when it looks for its primary where that one no longer is: Redis corrects its list
-     * of nodes by gossip, but not the address that it copies from, and tries the old one for ever. Only the host tells that: of a node that
-     * has a port with TLS and one without, the list names the one that suits whoever asks, and replication may use the other. {@code
-     * CopiedAddress} knows more.
+     * Returns the primary from which the node replicates; empty if the node still connects to an outdated address of
+     * that primary. Redis updates its node table through gossip but not its replication address, and retries the old
+     * address forever.
      *
-     * @param replication INFO replication of the same moment
+     * <p>Only the host is compared. If a node has both a TLS port and a plain port, the table shows the one that
+     * matches the caller's connection, and replication may use the other. {@code PrimaryAddressTracker} also detects
+     * port changes.
+     *
+     * @param replication {@code INFO replication} from the same moment
      */
     public Optional<NodeId> followed(InfoReply replication) {
         Optional<ClusterNodeLine> primary = myself().primary().flatMap(this::node);
@@ -58,7 +61,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
         return astray ? Optional.empty() : myself().primary();
     }
 
-    /** The line about a node. */
+    /** Returns the line that describes the given node. */
     public Optional<ClusterNodeLine> node(NodeId id) {
         return first(line -> line.id().equals(id));
     }
@@ -72,12 +75,12 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
         return Optional.empty();
     }
 
-    /** Number of nodes it has shaken hands with, itself included. */
+    /** Returns the number of nodes with a completed handshake, including the queried node. */
     public int knownNodes() {
         return (int) lines.stream().filter(ClusterNodeLine::known).count();
     }
 
-    /** What should not last. */
+    /** Returns the conditions that should be temporary: IMPORTING or MIGRATING slots, and unreachable nodes. */
     public LooseEnds looseEnds() {
         return new LooseEnds(
                 myself().openSlots(),
@@ -87,20 +90,20 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
                         .toList());
     }
 
-    /** The slots that the node imports, without those that it takes for nobody's. */
+    /** Returns the node's IMPORTING slots, except those that have no owner in its view. */
     public SlotSet importedFromOwners() {
         SlotSet owned = lines.stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
         return myself().imports().intersect(owned);
     }
 
-    /** Who owns which slots; nodes without slots are left out. */
+    /** Returns the slots of each node. Nodes without slots are omitted. */
     public Map<NodeId, SlotSet> ownership() {
         return lines.stream()
                 .filter(line -> !line.slots().isEmpty())
                 .collect(Collectors.toMap(ClusterNodeLine::id, ClusterNodeLine::slots));
     }
 
-    /** Digest of {@link #ownership()}; whether nodes are seen as failed does not matter. */
+    /** Returns a digest of {@link #ownership()}. Failure flags do not affect the digest. */
     public long digest() {
         return ViewDigest.of(ownership());
     }

@@ -8,24 +8,27 @@ import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Why a connection to the node was not made. */
+/** The reason why a connection attempt to the node failed. */
 public enum ConnectFailure {
-    /** Nobody listens at the address: there is no server process. */
+    /** No process listens at the address, so the server is down. */
     REFUSED,
-    /** The connection was made, but nothing was heard. */
+    /** The connection was established, but no reply arrived. */
     NO_ANSWER,
-    /** It is Redis, and has too many clients for the moment. */
+    /** The server is Redis, but has reached {@code maxclients} for the moment. */
     PUT_OFF,
-    /** Somebody listens, but what it says is no answer; or it speaks no TLS, or has another certificate than it should. */
+    /** A process listens, but it sends no valid reply, does not speak TLS, or presents the wrong certificate. */
     GARBAGE,
-    /** Anything else, for example no route, or no answer of the network: it tells nothing of the process. */
+    /** Any other failure, such as no route or a network timeout. It reveals nothing about the process. */
     OTHER;
 
-    /** Who refuses a {@code PING} with one of these takes further commands, and their answers say more. */
+    /**
+     * A server that rejects {@code PING} with one of these errors accepts further commands, whose replies give more
+     * detail.
+     */
     private static final List<String> STAYS_OPEN =
             List.of("NOAUTH", "NOPERM", "LOADING", "MISCONF", "BUSY", "MASTERDOWN");
 
-    /** By the answer to the first {@code PING}; empty when the connection can be used. */
+    /** Classifies the reply to the first {@code PING}. Returns empty if the connection is usable. */
     static Optional<ConnectFailure> of(NodeReply greeting) {
         if (!greeting.isError() || STAYS_OPEN.stream().anyMatch(greeting::isError)) {
             return Optional.empty();
@@ -39,15 +42,15 @@ public enum ConnectFailure {
             if (cause instanceof ConnectException && text.contains("refused")) {
                 return REFUSED;
             }
-            // Redis removes its unix socket when it ends in good order.
+            // Redis removes its Unix socket on a clean shutdown.
             if (unixSocket && cause instanceof IOException && text.contains("no such file")) {
                 return REFUSED;
             }
             if (cause instanceof NodeLostException && cause.getCause() == null) {
-                // It has read the PING and hung up, as a proxy does with nobody behind it.
+                // The remote end read the PING and closed the connection, as a proxy without a backend does.
                 return GARBAGE;
             }
-            // A process that dies ends the connection in the middle of the handshake.
+            // A dying process closes the connection in the middle of the TLS handshake.
             boolean ended = text.contains("closed") || text.contains("reset");
             if (cause instanceof ProtocolException || (cause instanceof SSLException && !ended)) {
                 return GARBAGE;

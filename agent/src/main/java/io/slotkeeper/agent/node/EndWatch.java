@@ -10,15 +10,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Notices the death of a node whose connection stays open: the kernel closes it only when it has freed the node's memory, and a child
- * that saves keeps it open after that. Needs a process that the agent sees. All on the agent's event loop.
+ * Detects the death of a node whose connection is still open. The kernel closes the connection only after it has freed
+ * the node's memory, and a forked save process keeps it open even longer. Works only if the agent can see the process.
+ * Runs on the agent's event loop.
  */
 final class EndWatch {
-    /** A node that works has nearly always answered by then. */
+    /** A healthy node almost always replies within this time. */
     private static final long LOOK_AFTER_MILLIS = 10;
     /**
-     * For so long a look counts. Another process may have begun since, which refuses writes for 2 s, and the leader believes a report
-     * for 1.5 s.
+     * How long a liveness check stays valid. A new process may have started since the check, but it rejects writes for
+     * its first 2 s, and the leader trusts a report for 1.5 s.
      */
     private static final long VALID_NANOS = 400_000_000;
 
@@ -29,10 +30,10 @@ final class EndWatch {
     private OptionalLong endingNanos = OptionalLong.empty();
 
     /**
-     * Knows no process yet.
+     * Creates a watch that has no process yet.
      *
-     * @param lifeOfRun looks at the process with a run id
-     * @param found hears that the process at the other end of the connection is ending, or has ended
+     * @param lifeOfRun checks the process with the given run ID
+     * @param found called when the connected process is exiting or has exited
      */
     EndWatch(Vertx vertx, Function<String, Future<Life>> lifeOfRun, Consumer<Life> found) {
         this.vertx = vertx;
@@ -40,33 +41,33 @@ final class EndWatch {
         this.found = found;
     }
 
-    /** The process at the other end has said who it is. */
+    /** Records the run ID of the connected process. */
     void greeted(String run) {
         runId = Optional.of(run);
     }
 
-    /** The connection is no more; a death that was seen counts on. */
+    /** Records that the connection is closed. An exit that was already observed stays valid. */
     void disconnected() {
         runId = Optional.empty();
     }
 
-    /** Another process has answered at the address. */
+    /** Records that another process has replied at the address. */
     void connected() {
         endingNanos = OptionalLong.empty();
     }
 
-    /** Looks at the process unless the answer comes soon. */
+    /** Checks the process unless the reply arrives soon. */
     void expect(Future<?> answer) {
         long timer = vertx.setTimer(LOOK_AFTER_MILLIS, unanswered -> look(System.nanoTime()));
         answer.onComplete(done -> vertx.cancelTimer(timer));
     }
 
-    /** Looks at the process. */
+    /** Checks whether the process is still running. */
     void look(long now) {
         runId.ifPresent(run -> lifeOfRun.apply(run).onSuccess(life -> seen(new Look(run, life, now))));
     }
 
-    /** Somebody has looked at a process. */
+    /** Handles the result of a liveness check. */
     void seen(Look look) {
         if (look.life() != Life.RUNNING && runId.equals(Optional.of(look.runId()))) {
             endingNanos = look.life() == Life.ENDING ? OptionalLong.of(look.nanos()) : OptionalLong.empty();
@@ -74,12 +75,12 @@ final class EndWatch {
         }
     }
 
-    /** Whether the address has just been held by a process that will carry out no command any more. */
+    /** Returns whether a recent check found the address held by a process that will never execute another command. */
     boolean isEnding(long now) {
         return endingNanos.isPresent() && nanosSinceLook(now) < VALID_NANOS;
     }
 
-    /** Since the process was last seen ending; 0 when it was not. */
+    /** Returns the nanoseconds since the process was last seen exiting; 0 if it was not. */
     long nanosSinceLook(long now) {
         return now - endingNanos.orElse(now);
     }

@@ -8,18 +8,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a replica whose link has come up acknowledge until its primary sends something. After a full copy the primary holds back all writes
- * until an acknowledgement, and overlooks one that comes before the child that sent the copy has ended. Unasked, the next one comes up to
- * a second later, or far later from a busy replica; both call the link up meanwhile, and a crash loses those writes. All on the agent's
- * event loop.
+ * Makes a replica whose link has just come up send acknowledgements until its primary starts streaming.
+ *
+ * <p>After a full sync, the primary holds back all writes until the replica acknowledges, and ignores an
+ * acknowledgement that arrives before the RDB child process has exited. The next regular acknowledgement comes up to a
+ * second later, or much later from a busy replica. Both nodes report the link as up in the meantime, and a crash loses
+ * those writes. Runs on the agent's event loop.
  */
 public final class FirstAck {
     private static final Logger LOG = LoggerFactory.getLogger(FirstAck.class);
 
-    /** The server answers this to its primary and not to whoever asks, so nothing else may share the connection. */
+    /** The server replies to its primary rather than to the caller, so no other command may share the connection. */
     private static final Request ASK = NodeRequests.of("REPLCONF", "GETACK", "*");
 
-    /** A primary that nobody writes to may have nothing to send. */
+    /** Limits the attempts, because an idle primary may have nothing to send. */
     private static final int MOST_PROBES = 100;
 
     private final SideConnection node;
@@ -31,7 +33,7 @@ public final class FirstAck {
         this.node = node;
     }
 
-    /** The node's state may have changed; comes with every probe. */
+    /** Called after every probe, when the node's state may have changed. */
     public void stateRead(NodeState state) {
         Optional<NodeView> linked =
                 state.view().filter(view -> state.process() == ProcessState.UP && view.configured() && view.linkUp());
@@ -44,16 +46,16 @@ public final class FirstAck {
             return;
         }
         probesLeft--;
-        // A link that breaks does not close the connection at once: the processor belongs to the failover then.
+        // Do not close the connection as soon as the link breaks: the failover needs the CPU then.
         if (probesLeft == 0
                 || linked.filter(view -> view.offset() != linkedAtOffset).isPresent()) {
             stop();
         } else if (linked.isPresent()) {
-            node.run(ASK).onSuccess(refusal -> LOG.debug("The replica does not acknowledge: {}", refusal.error()));
+            node.run(ASK).onSuccess(refusal -> LOG.debug("The replica rejected REPLCONF GETACK: {}", refusal.error()));
         }
     }
 
-    /** Closes its connection, and asks no more until the next link. */
+    /** Closes the connection and stops requesting acknowledgements until the link comes up again. */
     public Future<Void> stop() {
         probesLeft = 0;
         return node.close();

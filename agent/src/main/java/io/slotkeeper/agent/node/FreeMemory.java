@@ -3,20 +3,21 @@ package io.slotkeeper.agent.node;
 import java.util.Optional;
 
 /**
- * What a node with a {@code maxmemory} can take in before it evicts keys or refuses writes. Some of it is left to its own clients.
+ * The amount of data that a node with {@code maxmemory} can accept before it evicts keys or rejects writes, minus a
+ * reserve for its clients.
  *
- * @param bytes what may still come; 0 when nothing may
- * @param limit its {@code maxmemory}
- * @param policy its {@code maxmemory-policy}
+ * @param bytes the bytes that still fit; 0 if the node is full
+ * @param limit the node's {@code maxmemory}
+ * @param policy the node's {@code maxmemory-policy}
  */
 public record FreeMemory(long bytes, long limit, String policy) {
-    /** The part of the limit that is left to clients is one in so many, within these bounds. */
+    /** The reserve for clients is the limit divided by this number, within the bounds below. */
     private static final long CLIENTS_SHARE = 20;
 
     private static final long LEAST_FOR_CLIENTS = 1 << 20;
     private static final long MOST_FOR_CLIENTS = 64 << 20;
 
-    /** Reads {@code INFO memory}; empty when the node has no limit. */
+    /** Parses {@code INFO memory}. Returns empty if the node has no limit. */
     public static Optional<FreeMemory> parse(String text) {
         InfoReply info = InfoReply.parse(text);
         long limit = info.number("maxmemory", 0);
@@ -29,7 +30,7 @@ public record FreeMemory(long bytes, long limit, String policy) {
                 new FreeMemory(Math.max(0, limit - used - forClients), limit, info.text("maxmemory_policy")));
     }
 
-    /** What happens when more comes than there is room for. */
+    /** Describes what the node would do if it received more data than fits. */
     public String consequence() {
         return policy.isEmpty() || policy.equals("noeviction")
                 ? "it would refuse its clients' writes"

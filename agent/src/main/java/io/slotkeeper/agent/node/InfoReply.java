@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 
 /** The fields of {@code INFO} or {@code CLUSTER INFO}. Immutable. */
 public final class InfoReply {
-    /** Redis 6.2 computes the down time of a link that was never up from the start of the epoch. */
+    /** Redis 6.2 measures the downtime of a link that was never up from the Unix epoch. */
     private static final long NEVER_UP_SECONDS = 1_000_000_000;
 
-    /** What {@code min-replicas-max-lag} is set to. */
+    /** The value to which {@code min-replicas-max-lag} is set. */
     private static final long LONGEST_LAG_SECONDS = 1;
 
-    /** Only while {@code min-replicas-to-write} and {@code min-replicas-max-lag} are set. */
+    /** This field is present only while {@code min-replicas-to-write} and {@code min-replicas-max-lag} are set. */
     private static final String OWN_COUNT = "min_slaves_good_slaves";
 
     private static final Pattern CONFIRMED = Pattern.compile("offset=([0-9]{1,18})");
@@ -24,19 +24,22 @@ public final class InfoReply {
 
     private static final String NO_HISTORY = "0".repeat(40);
 
-    /** Searched when it is asked: an agent reads some dozen of several hundred fields a second. */
+    /**
+     * The raw reply. Fields are searched on demand, because an agent reads only a few dozen of several hundred fields
+     * per second.
+     */
     private final String lines;
 
     private InfoReply(String lines) {
         this.lines = lines;
     }
 
-    /** Takes {@code name:value} lines; all other lines are passed over. */
+    /** Wraps a reply of {@code name:value} lines. Other lines are ignored. */
     public static InfoReply parse(String text) {
         return new InfoReply(text);
     }
 
-    /** Where the value of a field begins; -1 without one. */
+    /** Returns the index at which the field's value starts; -1 if the field is missing. */
     private int valueAt(String name) {
         for (int at = lines.indexOf(name); at >= 0 && at < lines.length(); at = lines.indexOf(name, at + 1)) {
             if ((at == 0 || lines.charAt(at - 1) == '\n') && lines.startsWith(":", at + name.length())) {
@@ -46,12 +49,12 @@ public final class InfoReply {
         return -1;
     }
 
-    /** Whether there is such a field. */
+    /** Returns whether the field is present. */
     public boolean has(String name) {
         return valueAt(name) >= 0;
     }
 
-    /** The field, or an empty text. */
+    /** Returns the field's value; an empty string if the field is missing. */
     public String text(String name) {
         int from = valueAt(name);
         if (from < 0) {
@@ -61,7 +64,7 @@ public final class InfoReply {
         return lines.substring(from, end < 0 ? lines.length() : end).strip();
     }
 
-    /** The field, or what is given when it is missing or no number. */
+    /** Returns the field as a number, or the fallback if the field is missing or not numeric. */
     public long number(String name, long otherwise) {
         String value = text(name);
         try {
@@ -71,62 +74,65 @@ public final class InfoReply {
         }
     }
 
-    /** INFO server: it is Valkey, which tells the version of Redis that it comes from besides its own. */
+    /**
+     * Returns whether the server is Valkey, which also reports the Redis version that it was forked from. Needs
+     * {@code INFO server}.
+     */
     public boolean isValkey() {
         return has("valkey_version");
     }
 
     /**
-     * INFO server: whether the server has the capability.
+     * Returns whether the server has the capability. Needs {@code INFO server}.
      *
      * @throws IllegalArgumentException if the reply has no version
      */
     public boolean offers(Capability capability) {
         return capability.isIn(ServerRelease.parse(release())
-                .orElseThrow(() -> new IllegalArgumentException("'" + release() + "' is not the version of a server")));
+                .orElseThrow(() -> new IllegalArgumentException("'" + release() + "' is not a valid server version")));
     }
 
-    /** INFO server: product and version, for example {@code Valkey 9.1.0}. */
+    /** Returns the product and version, for example {@code Valkey 9.1.0}. Needs {@code INFO server}. */
     String release() {
         return isValkey() ? "Valkey " + text("valkey_version") : "Redis " + text("redis_version");
     }
 
-    /** INFO replication: the node is a primary. */
+    /** Returns whether the node is a primary. This and the following methods need {@code INFO replication}. */
     public boolean isPrimary() {
         return text("role").equals("master");
     }
 
-    /** INFO replication: the node is a replica. One that has refused the question is neither. */
+    /** Returns whether the node is a replica. A node that rejected {@code INFO} is neither a primary nor a replica. */
     public boolean isReplica() {
         return text("role").equals("slave");
     }
 
-    /** INFO replication: the node has not refused the question. */
+    /** Returns whether the reply contains a role, which means that the node did not reject {@code INFO}. */
     public boolean tellsRole() {
         return has("role");
     }
 
-    /** INFO replication: what a primary has written, what a replica has received; in bytes. */
+    /** Returns the replication offset: the bytes that a primary has written or a replica has received. */
     public long offset() {
         return isPrimary() ? ownOffset() : number("slave_repl_offset", 0);
     }
 
-    /** INFO replication of a replica: {@link #offset}, and what it has read of a command that is not whole yet. */
+    /** Returns a replica's {@link #offset} plus the bytes that it has read of an incomplete command. */
     public long readOffset() {
         return number("slave_read_repl_offset", offset());
     }
 
-    /** INFO replication: from where the node would count on as a primary. */
+    /** Returns {@code master_repl_offset}, the offset from which the node would continue as a primary. */
     long ownOffset() {
         return number("master_repl_offset", 0);
     }
 
-    /** INFO replication: how many replicas of this primary receive its writes. */
+    /** Returns the number of replicas that receive this primary's writes. */
     public long onlineReplicas() {
         return online().count();
     }
 
-    /** INFO replication: one of those has confirmed this offset. */
+    /** Returns whether an online replica has acknowledged the given offset. */
     public boolean isConfirmed(long offset) {
         return online().map(CONFIRMED::matcher)
                 .anyMatch(told -> told.find() && Long.parseLong(told.group(1)) >= offset);
@@ -139,8 +145,9 @@ public final class InfoReply {
     }
 
     /**
-     * INFO replication of a primary: replicas that are online and were heard within a second or two. The server's own count,
-     * which it renews once a second, when it has one: that is what its writes depend on.
+     * Returns the number of a primary's online replicas that have acknowledged within the last one or two seconds. Uses
+     * the server's own count if available, because that count decides whether writes are accepted. The server refreshes
+     * it once per second.
      */
     public int replicasInTime() {
         if (has(OWN_COUNT)) {
@@ -149,7 +156,10 @@ public final class InfoReply {
         return inTime(false);
     }
 
-    /** INFO replication of a primary: a replica is connected, however late it is: what the primary loses, it loses too. */
+    /**
+     * Returns whether a primary has a connected replica, regardless of lag. Such a replica loses any data that the
+     * primary loses.
+     */
     public boolean hasReplicas() {
         for (int i = 0; has("slave" + i); i++) {
             if (!isFollower(text("slave" + i))) {
@@ -159,7 +169,7 @@ public final class InfoReply {
         return false;
     }
 
-    /** INFO replication: a replica, or a tool that acts as one, is waiting for an RDB. */
+    /** Returns whether a replica, or a tool that acts as one, is waiting for an RDB. */
     boolean hasWaitingReplica() {
         return lines.contains("state=wait_bgsave");
     }
@@ -175,17 +185,23 @@ public final class InfoReply {
         return count;
     }
 
-    /** An agent that reads the stream to copy slots; a replica announces a port. */
+    /**
+     * Returns whether the entry is an agent that reads the replication stream for a slot migration. A real replica
+     * announces a port.
+     */
     private static boolean isFollower(String replica) {
         return replica.contains("port=0,");
     }
 
-    /** INFO replication: the node is a replica and its link to the primary is up. */
+    /** Returns whether the node is a replica whose link to its primary is up. */
     public boolean linkUp() {
         return !isPrimary() && text("master_link_status").equals("up");
     }
 
-    /** INFO replication: the node is a replica, has finished a first sync in this process, and none is running. */
+    /**
+     * Returns whether the node is a replica that has completed a sync since its process started and has no sync in
+     * progress.
+     */
     public boolean synced() {
         if (isPrimary() || number("master_sync_in_progress", 0) != 0) {
             return false;
@@ -194,18 +210,18 @@ public final class InfoReply {
         return linkUp() || (down >= 0 && down < NEVER_UP_SECONDS);
     }
 
-    /** INFO replication: the data of the node, or some of it, is its primary's. */
+    /** Returns whether some or all of the node's data came from its primary. */
     public boolean hasCopied() {
         return !isPrimary() && (synced() || number("master_sync_in_progress", 0) != 0);
     }
 
-    /** INFO replication of a replica: for how long its link is down; -1 while it is up, and when it was never up. */
+    /** Returns how long a replica's link has been down; -1 if the link is up or was never up. */
     public long linkDownSeconds() {
         long down = number("master_link_down_since_seconds", -1);
         return isPrimary() || linkUp() || down >= NEVER_UP_SECONDS ? -1 : down;
     }
 
-    /** INFO replication: the history before the present one, and where it ended for this node. */
+    /** Returns the previous replication ID and the offset at which it ended on this node. */
     public Resumed resumed() {
         String former = text("master_replid2");
         return NO_HISTORY.startsWith(former) ? Resumed.UNKNOWN : new Resumed(former, number("second_repl_offset", -1));

@@ -3,13 +3,13 @@ package io.slotkeeper.agent.node;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Sends commands to the node. Called and completed on the agent's event loop. */
+/** Sends commands to the node. Calls and their completions run on the agent's event loop. */
 @FunctionalInterface
 public interface NodeCommands {
     /**
-     * Sends all requests at once. They are executed in order, and nothing of this agent comes between.
+     * Sends all requests as one pipeline. They execute in order, with no other command from this agent in between.
      *
-     * @return one reply for each request; an error reply is a reply. Fails with {@link NodeLostException} only
+     * @return one reply per request, including error replies. The future fails only with {@link NodeLostException}
      */
     Future<List<NodeReply>> run(List<Request> requests);
 

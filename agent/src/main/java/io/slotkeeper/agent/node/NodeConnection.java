@@ -13,38 +13,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one connection to the node, opened again and again until {@link #close()}.
+ * A connection to the node that reconnects until {@link #close()} is called.
  *
  * <pre>
- * connecting --answers--> open --breaks--> connecting (at once: a refused connection tells that the process is gone)
- * open --breaks, and its process is known to be dead--> waiting 50 ms --> connecting
- * connecting --refused--> waiting {@code reconnect} --> connecting
- * connecting --fails otherwise just after a break--> connecting, at once for some attempts, then each time after 1 ms: a
- *     dying process may still take a connection and reset it
- * connecting --the server has too many clients--> waiting {@code heartbeat} --> connecting
- * connecting --fails otherwise later, or no answer within {@code answerTimeout}--> waiting {@code retry} --> connecting
+ * state       event                                       next state
+ * connecting  the node replies to PING                    open
+ * connecting  the connection is refused                   connecting, after the reconnect interval
+ * connecting  the server has too many clients             connecting, after the heartbeat interval
+ * connecting  another failure just after a disconnect     connecting: immediately at first, then after 1 ms each time,
+ *                                                         because a dying process may accept and reset a connection
+ * connecting  another failure later                       connecting, after the retry interval
+ * connecting  no reply within answerTimeout               connecting, after the retry interval
+ * open        the connection breaks                       connecting immediately: a refusal shows that the process is down
+ * open        it breaks, and the process is known dead    connecting, after 50 ms
  * </pre>
  *
- * <p>All on the agent's event loop.
+ * <p>Runs on the agent's event loop.
  */
 public final class NodeConnection implements NodeCommands {
-    /** Hears of every transition. */
+    /** Receives every state transition. */
     public interface Listener {
-        /** The connection is open; nothing was sent on it but PING. */
+        /** Called when the connection is open. Only {@code PING} has been sent on it. */
         void connected();
 
-        /** The open connection broke; the next attempt is on its way, or planned. */
+        /** Called when the open connection breaks. The next attempt is already running or scheduled. */
         void broken();
 
-        /** An attempt failed; the next one follows. */
+        /** Called when a connection attempt fails. Another attempt follows. */
         void failed(ConnectFailure failure, Throwable cause);
 
-        /** Whether the process at the other end is known to be dead, so that a refused connection would be no news. */
+        /**
+         * Returns whether the server process is known to be dead, in which case a refused connection would add no
+         * information.
+         */
         default boolean isKnownDead() {
             return false;
         }
 
-        /** Whether another attempt is worth making now; if not, none is made before the next {@link #open()}. */
+        /** Returns whether another attempt is needed now. If not, no attempt is made until the next {@link #open()}. */
         default boolean needsConnection() {
             return true;
         }
@@ -53,9 +59,12 @@ public final class NodeConnection implements NodeCommands {
     private static final Request PING = Request.of("PING");
     private static final long JUST_BROKEN_NANOS = 1_000_000_000;
 
-    /** No server is back so soon after its end, and meanwhile the processor is needed to replace it. */
+    /** No server restarts this quickly, and the failover needs the CPU in the meantime. */
     static final long FAILOVER_MILLIS = 50;
-    /** A timer of 1 ms takes several on a busy machine, and a process dies within some attempts. */
+    /**
+     * The number of retries without a delay. A 1 ms timer takes several ms on a busy machine, and a dying process exits
+     * within a few attempts.
+     */
     private static final int ATTEMPTS_AT_ONCE = 10;
 
     private final Vertx vertx;
@@ -65,22 +74,26 @@ public final class NodeConnection implements NodeCommands {
     private final Listener listener;
     private NetClient client;
     private Pipeline connection;
-    /** Grows with every transition; callbacks of an earlier one are ignored. */
+    /** Incremented on every transition, so that callbacks from an earlier state can be ignored. */
     private long phase;
 
     private long connectingSince;
-    /** {@link System#nanoTime()} when an open connection last broke, 0 when none has. */
+    /** The {@link System#nanoTime()} at which an open connection last broke; 0 if none has. */
     private long brokenAt;
 
-    /** Attempts since then that neither succeeded nor were refused. */
+    /** The number of attempts since the last disconnect that neither succeeded nor were refused. */
     private int unclear;
 
-    /** Neither open nor trying. */
+    /** Whether the connection is neither open nor being opened. */
     private boolean resting = true;
 
     private boolean closed;
 
-    /** @param tls counts for TCP only */
+    /**
+     * Creates the instance without connecting.
+     *
+     * @param tls applies to TCP connections only
+     */
     public NodeConnection(
             Vertx vertx, RedisAddress address, Optional<RedisTls> tls, AgentTiming timing, Listener listener) {
         this.vertx = vertx;
@@ -91,14 +104,14 @@ public final class NodeConnection implements NodeCommands {
         this.client = newClient();
     }
 
-    /** Starts connecting, unless it is open or at it already. */
+    /** Starts connecting, unless the connection is already open or being opened. */
     public void open() {
         if (resting) {
             connect();
         }
     }
 
-    /** Gives the connection up for good. */
+    /** Closes the connection permanently. */
     public Future<Void> close() {
         closed = true;
         phase++;
@@ -106,17 +119,19 @@ public final class NodeConnection implements NodeCommands {
         return client.close();
     }
 
-    /** Whether commands can be sent. */
+    /** Returns whether commands can be sent. */
     public boolean isOpen() {
         return connection != null;
     }
 
-    /** {@link System#nanoTime()} when the pending attempt began, 0 when none is pending. */
+    /** Returns the {@link System#nanoTime()} at which the pending attempt started; 0 if no attempt is pending. */
     public long connectingSince() {
         return connectingSince;
     }
 
-    /** Gives the present connection up, because it does not answer or speaks another protocol, and opens another. */
+    /**
+     * Drops the current connection and opens a new one. Used when the server does not reply or speaks another protocol.
+     */
     public void replace() {
         if (!closed) {
             boolean wasOpen = isOpen();
@@ -129,10 +144,10 @@ public final class NodeConnection implements NodeCommands {
         }
     }
 
-    /** The process at the other end has ended, and the connection has not: it counts as broken. */
+    /** Treats the connection as broken because the server process has exited, although the socket is still open. */
     void orphaned() {
         if (isOpen()) {
-            // What waits for an answer fails, and the next attempt needs a client that is open.
+            // Replace the client: this fails the pending requests, and the next attempt needs an open client.
             long current = phase;
             discardClient();
             ended(current);
@@ -154,7 +169,7 @@ public final class NodeConnection implements NodeCommands {
         long timer = vertx.setTimer(timing.answerTimeout().toMillis(), id -> {
             if (phase == current) {
                 discardClient();
-                attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no answer to PING"));
+                attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no reply to PING"));
             }
         });
         client.connect(address.toSocketAddress())
@@ -163,7 +178,7 @@ public final class NodeConnection implements NodeCommands {
                 .onComplete(result -> {
                     vertx.cancelTimer(timer);
                     if (phase != current) {
-                        // Its client was closed, and the connection with it.
+                        // The client of this attempt has been closed, and its connection with it.
                         return;
                     }
                     if (result.succeeded()) {
@@ -200,7 +215,8 @@ public final class NodeConnection implements NodeCommands {
                 listener.broken();
                 return;
             }
-            // The attempt is made before anyone is told, since its refusal is the news that matters.
+            // Reconnect before notifying the listener, because a refused connection is what shows that the process is
+            // down.
             Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.refusal(address) : Optional.empty();
             if (refusal.isEmpty()) {
                 connect();
@@ -215,7 +231,7 @@ public final class NodeConnection implements NodeCommands {
         listener.failed(failure, cause);
         long pause = pauseMillis(failure);
         if (tls.isPresent() && pause == timing.retry().toMillis()) {
-            // Certificates may have been replaced since this client has read them.
+            // The certificates may have been replaced since this client read them.
             discardClient();
         }
         later(pause);

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.RedisAddress;
 import java.net.ProtocolException;
 
-/** The node gave no answer: there is no connection, it broke, or the node took too long. */
+/** Signals that the node did not reply: there is no connection, the connection broke, or the request timed out. */
 public final class NodeLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -26,13 +26,17 @@ public final class NodeLostException extends RuntimeException {
         return new NodeLostException(false, "there is no connection to the node at " + address, cause);
     }
 
-    /** @param cause null when it was closed */
+    /**
+     * Returns an exception for a connection that broke.
+     *
+     * @param cause null if the connection was closed without an error
+     */
     static NodeLostException broken(RedisAddress address, Throwable cause) {
         String why = cause instanceof ProtocolException ? ": " + cause.getMessage() : "";
         return new NodeLostException(true, "the connection to the node at " + address + " broke" + why, cause);
     }
 
-    /** Whether the commands had been sent, so that nobody knows whether they were executed. */
+    /** Returns whether the commands were sent, in which case it is unknown whether they were executed. */
     public boolean sent() {
         return sent;
     }

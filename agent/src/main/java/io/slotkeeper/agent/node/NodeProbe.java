@@ -19,17 +19,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The questions to the node, and what its answers say together. Each depth asks all that the lesser ones ask, and more.
- * No I/O; all on the agent's event loop.
+ * Builds the probe requests for the node and derives the node's state from the replies. Each {@link Depth} includes all
+ * requests of the lower depths. Does no I/O; runs on the agent's event loop.
  */
 public final class NodeProbe {
-    /** How much to ask. */
+    /** The amount of state that a probe reads. */
     public enum Depth {
-        /** Role, offset, keys and the driver's light requests: every heartbeat. */
+        /** Reads the role, offset and key count, and sends the driver's light requests. Used for every heartbeat. */
         LIGHT,
-        /** The topology and the settings too: when they may have changed, after commands, and every second. */
+        /**
+         * Also reads the topology and the settings. Used when they may have changed, after commands, and once per
+         * second.
+         */
         FULL,
-        /** The process too: on a new connection. */
+        /** Also reads the process details. Used on a new connection. */
         CONNECT
     }
 
@@ -59,18 +62,23 @@ public final class NodeProbe {
     private boolean fenced;
     private boolean syncHeld;
     private boolean asRequired;
-    /** It begins full copies whatever the delay is. */
+    /** Whether the node can start a full sync regardless of {@code repl-diskless-sync-delay}. */
     private boolean feedsAtOnce;
 
-    /** It could have overwritten its replicas when it was greeted, and has not been told to hold back since. */
+    /**
+     * Whether the node could have overwritten its replicas when the agent connected, and its full syncs have not been
+     * blocked since.
+     */
     private boolean mayNeedHold;
-    /** It is being told. */
+    /** Whether the command that blocks full syncs is in flight. */
     private boolean holding;
 
     private String knownRun = "";
-    /** The process was a primary when it was first seen, soon after its start, and has copied no other data since. */
+    /**
+     * Whether the process was a primary when first seen shortly after its start, and has not replicated any data since.
+     */
     private boolean holdsWhatItRead;
-    /** The process at the other end of this connection has said who it is. */
+    /** Whether the process has reported its identity on this connection. */
     private boolean introduced;
 
     NodeProbe(NodeSettings settings, TopologyProbe topology) {
@@ -88,12 +96,12 @@ public final class NodeProbe {
         requests = List.copyOf(all);
     }
 
-    /** Another process may answer from now on. */
+    /** Forgets the process identity, because a different process may reply on the new connection. */
     void newConnection() {
         introduced = false;
     }
 
-    /** What to send, to be answered into {@link #read}. */
+    /** Returns the requests for a probe. Pass their replies to {@link #read}. */
     List<Request> requests(Depth depth) {
         return switch (depth) {
             case LIGHT -> requests.subList(0, lightEnd);
@@ -102,12 +110,12 @@ public final class NodeProbe {
         };
     }
 
-    /** Whether these are the replies to a probe of depth {@link Depth#FULL}. */
+    /** Returns whether these are the replies to a probe of depth {@link Depth#FULL}. */
     boolean isFull(List<NodeReply> replies) {
         return replies.size() == fullEnd;
     }
 
-    /** Takes the answers to {@link #requests}. */
+    /** Processes the replies to {@link #requests}. */
     ProbeOutcome read(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             Optional<ProbeOutcome> refused = refusal(reply);
@@ -122,29 +130,31 @@ public final class NodeProbe {
         }
     }
 
-    /** What the node said, once it has said all. */
+    /** Returns the node's reported state; empty before the first complete probe. */
     Optional<NodeView> view() {
         return topology.position().map(this::view);
     }
 
-    /** What the node believes of the cluster. */
+    /** Returns the node's view of the cluster. */
     public Optional<ClusterNodesReply> nodes() {
         return topology.clusterNodes();
     }
 
-    /** Whether keys of another node are on their way here. One of them may take long to restore. */
+    /** Returns whether the node is importing keys from another node. Restoring a single key may take a long time. */
     boolean isImporting() {
         return topology.isImporting();
     }
 
-    /** Whether the topology may have changed since it was last read. */
+    /** Returns whether the topology may have changed since it was last read. */
     boolean stale() {
         return topology.isStale();
     }
 
     /**
-     * Whether the node is to be told now to hold back copies; then the view says at once that it does, so that nobody acts on its data before.
-     * That is so for a primary that has just started, unless it is none of Slotkeeper's business: its redis.conf need not say that.
+     * Returns whether the caller must block the node's full syncs now. If so, the reported state shows them as blocked
+     * immediately, so that the leader does not act on unverified data.
+     *
+     * <p>This applies to a managed primary that has just started, because its redis.conf may lack the boot guard.
      */
     boolean claimHold() {
         if (!mayNeedHold || !(config.noFailover() || settings.isInCharge())) {
@@ -155,40 +165,52 @@ public final class NodeProbe {
         return holding;
     }
 
-    /** The node has answered that, or is lost; questions that were asked before it have been answered too. */
+    /**
+     * Called when the node has replied to the command that blocks full syncs, or is lost. All earlier probes have been
+     * answered by then.
+     */
     void holdEnded() {
         syncHeld |= holding;
         config = holding ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config;
         holding = false;
     }
 
-    /** A primary that is responsible for keys and whose process has just started, from whatever is on its disk. */
+    /**
+     * Returns whether the node is a primary that owns keys, has just started from whatever was on its disk, and would
+     * serve a full sync.
+     */
     private boolean mayOverwriteReplicas() {
         return start.isRecent() && replication.isPrimary() && (!syncHeld || feedsAtOnce) && topology.ownsKeys();
     }
 
-    /** CONFIG REWRITE has saved a guard state of an earlier process, which says nothing about the data of this one. */
+    /**
+     * Returns whether {@code CONFIG REWRITE} saved the guard state of an earlier process. That state does not apply to
+     * this process's data.
+     */
     private boolean hasInheritedGuard() {
         SyncGuard guard = SyncGuard.of(config.syncDelaySeconds());
         return start.hasBootSettings() && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED);
     }
 
-    /** The server process, once it has answered everything. */
+    /** Returns the server process; empty until it has answered a complete probe. */
     Optional<ServerProcess> process() {
         return process;
     }
 
-    /** A client has asked this node for an RDB and has not received it yet. */
+    /** Returns whether a client has requested an RDB from this node and is still waiting for it. */
     boolean isSyncRequested() {
         return replication.hasWaitingReplica();
     }
 
-    /** Seen with Valkey 9.0 and 9.1. */
+    /**
+     * Returns whether the server announces a takeover only after the enclosing transaction. Observed with Valkey 9.0
+     * and 9.1.
+     */
     boolean announcesAfterTransaction() {
         return start.server().isValkey() && start.server().offers(Capability.ANNOUNCES_AFTER_TRANSACTION);
     }
 
-    /** What the node said of its process on this connection. */
+    /** Returns the process details that the node reported on this connection. */
     Optional<NodeProcess.Introduction> introduction() {
         return introduced && start.server().has("run_id")
                 ? Optional.of(new NodeProcess.Introduction(
@@ -271,7 +293,10 @@ public final class NodeProbe {
                 start.hasBootSettings() ? guard : BootGuard.UNKNOWN));
     }
 
-    /** A replica that is promoted has a second history too, of which it lacks nothing. */
+    /**
+     * Records the role in which a new process started. A promoted replica also has a second replication ID, but lacks
+     * none of that history.
+     */
     private void noteRole() {
 
         if (!start.server().text("run_id").equals(knownRun)) {
@@ -311,7 +336,10 @@ public final class NodeProbe {
         return replies.subList(settingsStart, fullEnd);
     }
 
-    /** A node whose CONFIG is renamed cannot be fenced. That problem has no name of its own, because earlier leaders could not read one. */
+    /**
+     * Detects settings that make the node unusable. A node whose {@code CONFIG} command is renamed cannot be fenced.
+     * That case is reported as {@code NO_PERMISSION}, because leaders of earlier releases could not decode a new value.
+     */
     private Optional<NodeProblem> configProblem(List<NodeReply> replies) {
         if (settingsAmong(replies).stream().anyMatch(NodeReply::isError)) {
             return Optional.of(NodeProblem.NO_PERMISSION);
@@ -323,7 +351,10 @@ public final class NodeProbe {
         return holdsWhatItRead ? replication.resumed() : Resumed.UNKNOWN;
     }
 
-    /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
+    /**
+     * Returns the replication offset. A Redis 6.2 replica reports offset 1 once it has given up on a partial resync,
+     * even if it holds data.
+     */
     private long offset() {
         boolean forgets = keys > 0
                 && replication.ownOffset() > replication.offset()

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One answer of the node: a text or a number, an array, nil, or an error. Nobody changes what it gives away. */
+/**
+ * One reply from the node: a string, a number, an array, nil or an error. Callers must not modify the returned arrays
+ * and lists.
+ */
 public final class NodeReply {
     private static final byte[] NO_BYTES = {};
 
@@ -21,7 +24,7 @@ public final class NodeReply {
         this.error = error;
     }
 
-    /** A text, or the digits of a number. */
+    /** Returns a reply that holds a string or the digits of a number. */
     public static NodeReply of(byte[] text) {
         return new NodeReply(text, List.of(), "");
     }
@@ -34,63 +37,63 @@ public final class NodeReply {
         return new NodeReply(NO_BYTES, List.of(), text.isEmpty() ? "ERR unknown error" : withoutArguments(text));
     }
 
-    /** The error as Redis words it, code first; empty when it is none. */
+    /** Returns the error as Redis sent it, starting with its code; empty if the reply is not an error. */
     public String error() {
         return error;
     }
 
-    /** A server that does not know a command repeats its arguments, and one of them may be a password. */
+    /** Removes the arguments that a server echoes for an unknown command, because they may include a password. */
     public static String withoutArguments(String error) {
         int arguments = error.indexOf(", with args beginning with");
         return arguments < 0 ? error : error.substring(0, arguments);
     }
 
-    /** Whether the node refused the command. */
+    /** Returns whether the node rejected the command. */
     public boolean isError() {
         return !error.isEmpty();
     }
 
-    /** Whether the node refused the command with this code, for example {@code LOADING}. */
+    /** Returns whether the node rejected the command with the given code, for example {@code LOADING}. */
     public boolean isError(String code) {
         return error.equals(code) || error.startsWith(code + " ");
     }
 
-    /** Whether it is nil or an error. */
+    /** Returns whether the reply is nil or an error. */
     public boolean isAbsent() {
         return this == NIL || isError();
     }
 
-    /** The bytes of a text, none for anything else. */
+    /** Returns the bytes of a string reply; empty for nil, errors and arrays. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** The text, empty for nil, errors and arrays. */
+    /** Returns the reply as text; empty for nil, errors and arrays. */
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** The number, 0 for nil and errors. */
+    /** Returns the reply as a number; 0 for nil and errors. */
     public long number() {
         return isAbsent() ? 0 : Long.parseLong(text());
     }
 
-    /** Number of elements of an array, 0 for anything else. */
+    /** Returns the number of elements of an array; 0 for any other reply. */
     public int size() {
         return elements.size();
     }
 
-    /** The elements of an array, none for anything else. */
+    /** Returns the elements of an array; empty for any other reply. */
     public List<NodeReply> elements() {
         return elements;
     }
 
-    /** An element of an array. */
+    /** Returns one element of an array. */
     public NodeReply element(int index) {
         return elements.get(index);
     }
 
-    /** The values by name of an array in which names and values follow each other. */
+    /** Converts an array of alternating names and values to a map. */
     public Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>();
         for (int i = 0; i + 1 < size(); i += 2) {

@@ -9,61 +9,72 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the agent remembers of its node's settings: former values, to restore them, and which process was configured. Some
- * values are passwords, so this prints none.
+ * Remembers the original values of the node's settings, so that they can be restored, and which process has been
+ * configured. Some values are passwords, so this class never prints values.
  */
 public final class NodeSettings {
-    /** Also stores the fence, see {@link FenceValue}. */
+    /** The {@code min-replicas-to-write} setting, which also stores the fence; see {@link FenceValue}. */
     public static final String MIN_REPLICAS = FenceValue.SETTING;
 
-    /** Seconds since a replica was heard, after which it does not count as one. */
+    /**
+     * The seconds without an acknowledgement after which a replica no longer counts for {@code min-replicas-to-write}.
+     */
     public static final String MAX_LAG = "min-replicas-max-lag";
-    /** Its value under {@code write-safety strict}: the least that there is. */
+    /** The value of {@link #MAX_LAG} under {@code write-safety strict}, which is the lowest possible. */
     public static final String STRICT_LAG = "1";
-    /** How long a silent node counts as there, for the others. */
+    /** How long a node may be unreachable before the other nodes consider it failing. */
     public static final String NODE_TIMEOUT = "cluster-node-timeout";
-    /** Seconds that a primary collects replicas before it feeds them a full copy. */
+    /** The seconds for which a primary waits for more replicas before it starts a full sync. */
     public static final String SYNC_DELAY = SyncGuard.SETTING;
-    /** How many waiting replicas end that time; 0 for none. Since Redis 7.0. */
+    /** The number of waiting replicas that ends the sync delay early; 0 disables this. Available since Redis 7.0. */
     public static final String SYNC_AT_ONCE = "repl-diskless-sync-max-replicas";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
     private final Map<String, String> former = new LinkedHashMap<>();
     private String formerMinReplicas = "0";
-    /** Redis' default until the node has told another one. */
+    /** Holds the Redis default until the node reports its own value. */
     private String maxLag = "10";
 
     private Optional<String> configuredRun = Optional.empty();
     private Optional<String> nodeTimeout = Optional.empty();
     private boolean inCharge;
 
-    /** Whether a process of the node has had a lease, or all settings that Slotkeeper needs, and the node was not handed back since. */
+    /**
+     * Returns whether the node is managed: one of its processes has had a lease or all required settings, and the node
+     * has not been released since.
+     */
     public boolean isInCharge() {
         return inCharge;
     }
 
-    /** That is so, or the node is handed back. */
+    /** Marks the node as managed or released. */
     public void inCharge(boolean yes) {
         inCharge = yes;
     }
 
-    /** The node timeout that counts while the node has a shorter one for some moments; empty otherwise. */
+    /** Returns the regular node timeout while the node temporarily uses a shorter one; empty otherwise. */
     public Optional<String> nodeTimeout() {
         return nodeTimeout;
     }
 
-    /** The node timeout is shorter for some moments, or no longer when this is empty. */
+    /**
+     * Records the regular node timeout while it is temporarily shortened. An empty value means that it has been
+     * restored.
+     */
     public void nodeTimeout(Optional<String> counts) {
         nodeTimeout = counts;
     }
 
-    /** Whether a value of {@code min-replicas-max-lag} switches {@code min-replicas-to-write} off, whatever that is. */
+    /** Returns whether this value of {@code min-replicas-max-lag} disables {@code min-replicas-to-write}. */
     public static boolean isOff(String maxLag) {
         return maxLag.equals("0");
     }
 
-    /** Notes what {@code min-replicas-max-lag} is. One that would make every fence useless is replaced by the first fence. */
+    /**
+     * Records the node's {@code min-replicas-max-lag}. A value that would disable fencing is overwritten by the first
+     * fence.
+     */
     public void noteMaxLag(String value) {
         if (isOff(value)) {
             remember(MAX_LAG, value);
@@ -72,55 +83,58 @@ public final class NodeSettings {
         }
     }
 
-    /** Whether a replica has to be heard in every second. */
+    /** Returns whether a replica must acknowledge every second in order to count. */
     boolean hasStrictLag() {
         return maxLag.equals(STRICT_LAG);
     }
 
-    /** What makes the node refuse writes. */
+    /** Returns the requests that make the node reject writes. */
     public List<Request> fence() {
         return List.of(NodeRequests.configSet(MAX_LAG, maxLag), NodeRequests.configSet(MIN_REPLICAS, fenced()));
     }
 
-    /** Keeps a value that is about to be changed for the first time. */
+    /** Saves a setting's original value before its first change. */
     public void remember(String name, String value) {
         former.putIfAbsent(name, value);
     }
 
-    /** The values before the first change, in the order of the changes. */
+    /** Returns the original values of all changed settings. */
     public Map<String, String> former() {
         return Map.copyOf(former);
     }
 
-    /** Former values are restored: there is nothing to remember any more. */
+    /** Clears all state after the original values have been restored. */
     public void forget() {
         former.clear();
         inCharge = false;
         configuredRun = Optional.empty();
     }
 
-    /** The value that fences the node and from which the value before can be told, whoever reads it. */
+    /**
+     * Returns the {@code min-replicas-to-write} value that fences the node. The value encodes the previous one, so any
+     * reader can recover it.
+     */
     public String fenced() {
         return FenceValue.over(requiredReplicas());
     }
 
-    /** The value that lifts a fence. */
+    /** Returns the {@code min-replicas-to-write} value that lifts the fence. */
     public String unfenced() {
         return formerMinReplicas;
     }
 
-    /** Replicas that every write needs; of a fenced node: without the fence. */
+    /** Returns the number of replicas that every write needs, ignoring any fence. */
     public int requiredReplicas() {
         return Integer.parseInt(formerMinReplicas);
     }
 
-    /** Another number of replicas is to be needed from now on. */
+    /** Changes the number of replicas that every write needs. */
     public void requireReplicas(int replicas) {
         remember(MIN_REPLICAS, formerMinReplicas);
         formerMinReplicas = Integer.toString(replicas);
     }
 
-    /** Notes what {@code min-replicas-to-write} is; from a fence the value before it is told. */
+    /** Records the node's {@code min-replicas-to-write}. For a fence value, records the value that it encodes. */
     public void noteMinReplicas(String value) {
         if (FenceValue.isFence(value)) {
             formerMinReplicas = Integer.toString(FenceValue.requiredReplicas(value));
@@ -129,12 +143,12 @@ public final class NodeSettings {
         }
     }
 
-    /** The process with this run id has all settings. */
+    /** Records that the process with this run ID has all required settings. */
     public void configured(String runId) {
         configuredRun = Optional.of(runId);
     }
 
-    /** Whether the process with this run id has all settings. */
+    /** Returns whether the process with this run ID has all required settings. */
     public boolean isConfigured(String runId) {
         return configuredRun.filter(runId::equals).isPresent();
     }

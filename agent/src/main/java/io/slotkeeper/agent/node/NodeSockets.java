@@ -12,28 +12,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bare connections to nodes for one piece of work: certificates are read once, at the first of them. A unix socket is never
- * encrypted. All on the agent's event loop.
+ * Opens raw connections to nodes for one task. The certificates are read once, for the first connection. Unix sockets
+ * never use TLS. Runs on the agent's event loop.
  */
 public final class NodeSockets {
-    /** A node that hangs shakes no hands. */
+    /** The TLS handshake timeout. A hung node never completes the handshake. */
     private static final int HANDSHAKE_MILLIS = 1500;
 
-    /** A node on a network where failovers take a second. */
+    /** The default connect timeout, which suits a network on which a failover takes a second. */
     private static final int CONNECT_MILLIS = 500;
 
     private final NetClient client;
     private final boolean encrypted;
 
-    /** Opens nothing yet; a connection may take half a second to come about. */
+    /** Creates the instance with a connect timeout of 500 ms. Opens no connection. */
     public NodeSockets(Vertx vertx, Optional<RedisTls> tls) {
         this(vertx, tls, CONNECT_MILLIS);
     }
 
-    /** Opens nothing yet. */
+    /** Creates the instance with the given connect timeout. Opens no connection. */
     public NodeSockets(Vertx vertx, Optional<RedisTls> tls, int connectMillis) {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(connectMillis);
-        // Else the kernel goes on sending what was given up, and a link that is back delivers an EXEC of a minute ago.
+        // Discard unsent data on close. Otherwise the kernel keeps retransmitting, and a recovered network could
+        // deliver a minute-old EXEC.
         options.setSoLinger(0);
         options.setSslHandshakeTimeout(HANDSHAKE_MILLIS).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         this.client =
@@ -48,7 +49,7 @@ public final class NodeSockets {
                 .setSsl(encrypted && !address.isUnix()));
     }
 
-    /** Closes all of them; what has not left this host yet is dropped. */
+    /** Closes all connections and discards data that has not left this host yet. */
     public Future<Void> close() {
         return client.close();
     }

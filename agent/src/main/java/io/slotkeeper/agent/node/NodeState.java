@@ -6,14 +6,14 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
 /**
- * What the agent knows of its node at one moment; the fields are those of an
+ * A snapshot of what the agent knows about its node. The fields match those of
  * {@link io.slotkeeper.core.protocol.AgentReport}.
  *
- * @param process state of the server process
- * @param downMicros how long ago the connection broke, 0 while the node answers
- * @param silentMicros age of the oldest unanswered question, 0 when none is open
- * @param problem why the node cannot be used
- * @param view what the node last said
+ * @param process the state of the server process
+ * @param downMicros the time since the connection broke; 0 while the node replies
+ * @param silentMicros the age of the oldest unanswered probe; 0 if none is pending
+ * @param problem the reason why the node cannot be used
+ * @param view the state that the node last reported
  */
 public record NodeState(
         ProcessState process, long downMicros, long silentMicros, NodeProblem problem, Optional<NodeView> view) {}

@@ -19,42 +19,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the state of the node's process and what the node last said.
+ * Probes the node and tracks its process state and its last reported state.
  *
  * <pre>
- * event                                              process
- * connection refused                                 GONE
- * connection breaks, or fails otherwise              UNKNOWN
- * the process is seen ending, or saves its RDB
- * before it exits                                    GONE
- * the process is seen to have ended                  as if the connection broke
- * probe answered                                     UP, or LOADING when the node says so
- * a probe or a handshake is open for hang-after      SILENT, BUSY or HUNG, as the process looks
- * all probes get -BUSY for hang-after                the same
+ * event                                                        process state
+ * the connection is refused                                    GONE
+ * the connection breaks, or fails for another reason           UNKNOWN
+ * the process is exiting, or is saving its RDB before exit     GONE
+ * the process has exited                                       same as for a broken connection
+ * a probe is answered                                          UP, or LOADING if the node replies with -LOADING
+ * a probe or handshake is unanswered for hang-after            SILENT, BUSY or HUNG, depending on the OS process
+ * all probes get -BUSY for hang-after                          SILENT, BUSY or HUNG, depending on the OS process
  * </pre>
  *
- * <p>All on the agent's event loop.
+ * <p>Runs on the agent's event loop.
  */
 public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
     private static final long FULL_PROBE_NANOS = 1_000_000_000;
-    /** A connection that says nothing for so many hang-after times is replaced: the network may have forgotten it. */
+    /**
+     * A connection that is silent for this many times {@code hang-after} is replaced, because the network may have
+     * dropped it.
+     */
     private static final int REPLACE_AFTER_HANGS = 15;
-    /** To write out or restore the largest value that Redis takes, on a machine that has other things to do. */
+    /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
     public static final long LONGEST_VALUE_MILLIS = 60_000;
 
-    /** An agent that misses so many heartbeats was not run. */
+    /** An agent that misses this many heartbeats counts as having been stalled. */
     private static final int STANDSTILL_HEARTBEATS = 5;
 
-    /** Hears of what happens; on the agent's event loop. */
+    /** Receives the watch's events on the agent's event loop. */
     public interface Listener {
-        /** The state may have changed. */
+        /** Called when the node's state may have changed. */
         void stateRead();
 
-        /** A connection was made. */
+        /** Called when a connection to the node has been established. */
         void connected();
 
-        /** A probe was answered. */
+        /** Called with the round-trip time of each answered probe. */
         void probeAnswered(long nanos);
     }
 
@@ -76,20 +78,23 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private Optional<NodeView> view = Optional.empty();
     private Optional<Long> brokenAt = Optional.empty();
 
-    /** When the probe was sent that has ended last. */
+    /** The time at which the most recently completed probe was sent. */
     private long lastAskedAt;
 
     private long fullProbeAt;
-    /** When an empty node's view of the cluster last changed: it joins, and more follows, of which the light probe shows nothing. */
+    /**
+     * The time at which an empty node's view of the cluster last changed. Such a node is joining, and a light probe
+     * would miss the changes that follow.
+     */
     private long unsettledAt = System.nanoTime();
 
     private long nextLook = -1;
     private long excusedUntil = System.nanoTime();
-    /** On this connection something was answered. */
+    /** Whether the node has answered any probe on this connection. */
     private boolean answered;
-    /** On this connection everything was answered, so that the process is known. */
+    /** Whether the node has answered a complete probe on this connection, so that its process is identified. */
     private boolean greeted;
-    /** The last answer said all, so the view is of then. */
+    /** Whether the last probe was answered completely, so that the view is current. */
     private boolean complete;
 
     public NodeWatch(
@@ -113,7 +118,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
-    /** Starts connecting; tries again for ever. */
+    /** Starts connecting to the node, and retries indefinitely. */
     public void start() {
         connection.open();
     }
@@ -146,12 +151,15 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return osProcess.judge(silent, excused);
     }
 
-    /** The node may be silent because it is told to do something long: it is busy until then, not hung, unless it is stuck. */
+    /**
+     * Allows the node to be silent for the given time because it runs a long command. Until then it counts as busy
+     * rather than hung, unless its process is stuck.
+     */
     public void excuse(long millis) {
         excusedUntil = System.nanoTime() + millis * 1_000_000;
     }
 
-    /** What the node was excused for is over. */
+    /** Ends the period started by {@link #excuse}. */
     public void expectAnswers() {
         excusedUntil = System.nanoTime();
     }
@@ -172,9 +180,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     /**
-     * The regular probe.
+     * Sends the periodic probe.
      *
-     * @return done when it is answered; done at once when there is nothing to ask or an answer is still due
+     * @return a future that completes when the probe is answered, or immediately if no probe can be sent or an earlier
+     *     one is still pending
      */
     public Future<Void> tick() {
         long now = System.nanoTime();
@@ -192,7 +201,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
         Future<Void> done = greeted && problems.problem() == NodeProblem.NONE ? ask(depth(now)) : greet();
         end.expect(done);
-        // A lost connection is told by broken(); the next report says it.
+        // Ignore the failure: onDisconnected() handles a lost connection, and the next heartbeat reports it.
         return done.otherwiseEmpty();
     }
 
@@ -239,14 +248,14 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
         problems.onProblem(outcome.problem());
         listener.stateRead();
-        // After the listener, which sets a fence again that was lifted by hand.
+        // Run this after the listener, which restores a fence that was lifted manually.
         if (outcome.complete() && probe.isFull(probeReplies)) {
             view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
         return outcome;
     }
 
-    /** A node that has read its data counts at once, not with the next heartbeat. */
+    /** Schedules an early probe, so that the end of loading is detected without waiting for the next heartbeat. */
     private void lookAgainSoon() {
         vertx.cancelTimer(nextLook);
         nextLook = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
@@ -268,8 +277,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         greeted = false;
         complete = false;
         probe.newConnection();
-        // A node that breaks off is told by broken().
-        greet().onSuccess(done -> LOG.debug("The node at {} answers", options.redis()));
+        // If the connection breaks, onDisconnected() handles that.
+        greet().onSuccess(done -> LOG.debug("The node at {} is responding", options.redis()));
     }
 
     @Override
@@ -301,7 +310,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             brokenAt = Optional.of(System.nanoTime());
         }
 
-        // A server that was Redis before may refuse a connection too, for example when it has too many clients.
+        // A server that has already proved to be Redis may also reject a connection, for example when it has too many
+        // clients.
         if (failure == ConnectFailure.GARBAGE && view.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
         }
@@ -359,12 +369,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
     }
 
-    /** The node's process, as far as the agent sees it. */
+    /** Returns the agent's handle on the node's operating system process. */
     public NodeProcess process() {
         return osProcess;
     }
 
-    /** What the server reported about its process; empty before it has answered. */
+    /** Returns the process details that the server reported; empty before its first reply. */
     public Optional<ServerProcess> server() {
         return probe.process();
     }

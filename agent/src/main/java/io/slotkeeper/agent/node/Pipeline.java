@@ -16,14 +16,17 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends any number of commands on one open connection, without waiting, and gives each answer to who asked. All on the agent's event loop. */
+/**
+ * Pipelines any number of commands on one open connection and matches each reply to its caller. Runs on the agent's
+ * event loop.
+ */
 final class Pipeline implements NodeCommands {
     private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
 
-    /** As much as a server reads at a time. */
+    /** The number of bytes that a server reads at a time. */
     private static final int WRITE_BYTES = 16 * 1024;
 
-    /** Whoever gets it makes a copy, and a full heap ends the agent. */
+    /** The size limit of a bulk reply. The receiver copies the reply, and running out of heap terminates the agent. */
     private static final long LONGEST_TEXT = Runtime.getRuntime().maxMemory() / 3;
 
     private final Thread eventLoop = Thread.currentThread();
@@ -37,7 +40,7 @@ final class Pipeline implements NodeCommands {
 
     /** Commands that were sent together. */
     private static final class Batch {
-        /** For each, see {@link Request#keeping}. */
+        /** The reply size limit of each command; see {@link Request#keeping}. */
         final long[] keptBytes;
 
         final List<NodeReply> replies;
@@ -57,7 +60,7 @@ final class Pipeline implements NodeCommands {
         socket.closeHandler(closed -> end(null));
     }
 
-    /** Calls back once, when the connection has ended and all that waited for an answer has failed. */
+    /** Sets the callback that runs once, after the connection has closed and all pending requests have failed. */
     void onEnd(Runnable then) {
         ended = then;
     }
@@ -65,7 +68,8 @@ final class Pipeline implements NodeCommands {
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
         if (!Thread.currentThread().equals(eventLoop)) {
-            // Else commands could leave in another order than they wait in, and get each other's answers.
+            // Switch to the event loop. Otherwise commands could be written in a different order than they are queued,
+            // and get each other's replies.
             return Future.future(
                     replies -> context.runOnContext(there -> run(requests).onComplete(replies)));
         }
@@ -87,7 +91,7 @@ final class Pipeline implements NodeCommands {
         return batch.promise.future();
     }
 
-    /** Piece by piece: the names of a command's keys may take megabytes. */
+    /** Appends a request in chunks, because the key names of one command may take megabytes. */
     private void append(Request request, RespWriter out) {
         RespWriter words = request.words();
         out.begin(request.size());
@@ -99,7 +103,7 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    /** Whatever fails a write ends the connection too. */
+    /** Writes the buffer. The result is not checked, because a failed write also closes the connection. */
     private void write(RespWriter out) {
         socket.write(Buffer.buffer(out.length()).appendBytes(out.array(), 0, out.length()));
         out.clear();
@@ -123,7 +127,7 @@ final class Pipeline implements NodeCommands {
     private void answered(NodeReply reply) {
         Batch batch = unanswered.peek();
         if (batch == null) {
-            end(new ProtocolException("it answers what nobody has asked"));
+            end(new ProtocolException("the server sent a reply without a request"));
             return;
         }
         batch.replies.add(reply);
@@ -132,7 +136,11 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    /** @param cause null when the connection was closed */
+    /**
+     * Closes the connection and fails all pending requests.
+     *
+     * @param cause null if the connection was closed without an error
+     */
     private void end(Throwable cause) {
         if (over) {
             return;
@@ -145,12 +153,15 @@ final class Pipeline implements NodeCommands {
         ended.run();
     }
 
-    /** A fault of whoever waits must not cost the rest of a chunk: all later answers would go to the wrong questions. */
+    /**
+     * Completes a batch. An exception from the caller's handler must not abort the rest of the chunk, or all later
+     * replies would be matched to the wrong requests.
+     */
     private void complete(Batch batch, Throwable failure) {
         try {
             batch.promise.complete(batch.replies, failure);
         } catch (RuntimeException e) {
-            LOG.error("An answer of the node at {} could not be handled", address, e);
+            LOG.error("Failed to handle a reply from the node at {}", address, e);
         }
     }
 }

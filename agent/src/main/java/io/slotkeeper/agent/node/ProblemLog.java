@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why the node cannot be reached or used, once for each change. All on the agent's event loop. */
+/** Logs why the node is unreachable or unusable, once per change. Runs on the agent's event loop. */
 final class ProblemLog {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemLog.class);
 
@@ -28,19 +28,19 @@ final class ProblemLog {
     void onConnectFailed(ConnectFailure current, Throwable cause) {
         if (failure.filter(current::equals).isEmpty()) {
             failure = Optional.of(current);
-            // A failover goes first.
+            // Log after a delay, because a failover has priority.
             vertx.setTimer(
                     NodeConnection.FAILOVER_MILLIS,
                     calm -> LOG.info("The node at {} cannot be reached ({}): {}", address, current, reason(cause)));
         }
     }
 
-    /** The innermost cause says what is wrong with a certificate. */
+    /** Returns the message of the root cause, which names the actual problem with a certificate. */
     private static String reason(Throwable cause) {
         return cause.getCause() == null ? cause.getMessage() : reason(cause.getCause());
     }
 
-    /** The problem that was found last. */
+    /** Returns the most recent problem. */
     NodeProblem problem() {
         return problem;
     }
@@ -50,7 +50,7 @@ final class ProblemLog {
             return;
         }
         if (found == NodeProblem.NONE) {
-            LOG.info("The node at {} can be used now", address);
+            LOG.info("The node at {} is usable again", address);
         } else {
             LOG.error("The node at {} cannot be used: {}", address, found.text());
         }

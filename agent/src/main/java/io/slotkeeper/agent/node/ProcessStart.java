@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.node;
 
-/** What an agent can tell about the start of the process that it is connected to. No I/O. */
+/** Tracks what the agent can infer about the start of the connected server process. Does no I/O. */
 final class ProcessStart {
     private static final long RECENT_SECONDS = 60;
 
@@ -8,18 +8,18 @@ final class ProcessStart {
     private boolean replacesOther;
     private boolean untouched;
 
-    /** Takes {@code INFO server} and {@code INFO commandstats} of a new connection. */
+    /** Processes {@code INFO server} and {@code INFO commandstats} from a new connection. */
     void onGreeting(InfoReply current, InfoReply commandStats) {
         String before = server.text("run_id");
         replacesOther = !before.isEmpty() && !before.equals(current.text("run_id"));
         server = current;
-        // Redis 6.2 does not count subcommands; its counter for CONFIG includes the agent's own questions.
+        // Redis 6.2 does not count subcommands, and its CONFIG counter includes the agent's own CONFIG GET calls.
         untouched = commandStats.has("cmdstat_config|get")
                 && !commandStats.has("cmdstat_config|set")
                 && !commandStats.has("cmdstat_config|resetstat");
     }
 
-    /** The last {@code INFO server}. */
+    /** Returns the last {@code INFO server} reply. */
     InfoReply server() {
         return server;
     }
@@ -28,7 +28,7 @@ final class ProcessStart {
         return replacesOther || server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS;
     }
 
-    /** Whether the settings at the time of the greeting are certainly those that the process started with. */
+    /** Returns whether the settings read on connecting are certain to be those that the process started with. */
     boolean hasBootSettings() {
         return replacesOther || untouched;
     }

@@ -7,14 +7,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a primary ask its replicas for an acknowledgement early in each second, while its writes need one. The server counts their lag in
- * whole seconds of its wall clock, and unasked they acknowledge a little less than once a second: now and then a second passes without,
- * and writes are refused though all is well. All on the agent's event loop.
+ * Makes a primary request an acknowledgement from its replicas early in each second, as long as its writes require
+ * replicas.
+ *
+ * <p>The server measures replication lag in whole seconds of its wall clock, and replicas acknowledge slightly less
+ * than once per second on their own. Occasionally a second passes without an acknowledgement, and a healthy primary
+ * would reject writes. Runs on the agent's event loop.
  */
 public final class ReplicaAcks {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaAcks.class);
 
-    /** For more replicas than there are: the server asks only when it has to wait. */
+    /**
+     * Waits for more replicas than exist, because the server requests acknowledgements only if {@code WAIT} has to
+     * block.
+     */
     private static final Request ASK = NodeRequests.of("WAIT", "255", "1");
 
     private final SideConnection node;
@@ -27,13 +33,13 @@ public final class ReplicaAcks {
         this.settings = settings;
     }
 
-    /** The node's state may have changed; comes with every probe. */
+    /** Called after every probe, when the node's state may have changed. */
     public void stateRead(NodeState state) {
         long second = System.currentTimeMillis() / 1000;
         boolean due = second != askedInSecond && asked.isComplete() && state.process() == ProcessState.UP;
         if (due && state.view().filter(this::needsThem).isPresent()) {
             askedInSecond = second;
-            asked = node.run(ASK).onFailure(e -> LOG.debug("The replicas were not asked in this second", e));
+            asked = node.run(ASK).onFailure(e -> LOG.debug("Failed to request acknowledgements from the replicas", e));
         }
     }
 
@@ -41,7 +47,7 @@ public final class ReplicaAcks {
         return view.configured() && !view.fenced() && view.redundancy().required() > 0 && settings.hasStrictLag();
     }
 
-    /** Closes its connection. */
+    /** Closes the connection. */
     public Future<Void> stop() {
         return node.close();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Reads the answers of one connection, in version 2 of the protocol, from chunks of any size. For one thread. */
+/** Decodes the RESP2 replies of one connection from chunks of any size. Not thread-safe. */
 final class ReplyDecoder {
     private static final byte[] NO_TEXT = {};
     private static final String KINDS = "$:+*-";
@@ -19,11 +19,11 @@ final class ReplyDecoder {
     private final LongSupplier keptBytes;
     private final Consumer<NodeReply> replies;
 
-    /** The innermost one first. */
+    /** The incomplete arrays, innermost first. */
     private final Deque<OpenArray> arrays = new ArrayDeque<>();
 
     private byte[] text = NO_TEXT;
-    /** Of the text or array that the last line begins; -1 for nil. */
+    /** The length of the bulk string or array that the last header line announced; -1 for nil. */
     private long length;
 
     private static final class OpenArray {
@@ -46,9 +46,11 @@ final class ReplyDecoder {
     }
 
     /**
-     * @param longestText in bytes; room for a text is taken before it comes
-     * @param keptBytes of the answer that is coming, see {@link Request#keeping}
-     * @param replies gets each answer when it is whole
+     * Creates a decoder.
+     *
+     * @param longestText the size limit of a bulk string in bytes; its buffer is allocated before the data arrives
+     * @param keptBytes supplies the size limit of the next reply; see {@link Request#keeping}
+     * @param replies receives each complete reply
      */
     ReplyDecoder(long longestText, LongSupplier keptBytes, Consumer<NodeReply> replies) {
         this.keptBytes = keptBytes;
@@ -57,9 +59,10 @@ final class ReplyDecoder {
     }
 
     /**
-     * Takes the next bytes.
+     * Decodes the next chunk.
      *
-     * @throws ProtocolException if they are no answer, or one that is too long; nothing can be read afterwards
+     * @throws ProtocolException if the bytes are not a valid reply or the reply is too long; the decoder is unusable
+     *     afterwards
      */
     void read(byte[] data) throws ProtocolException {
         int at = 0;
@@ -79,14 +82,14 @@ final class ReplyDecoder {
     private int parse(byte[] data, int from) throws ProtocolException {
         try {
             int end = parser.parse(data, from);
-            // Before the line is complete, because another protocol may never end it.
+            // Check the type before the line is complete, because another protocol may never end the line.
             if (KINDS.indexOf(parser.kind()) < 0) {
-                throw new IllegalArgumentException("unknown type of reply");
+                throw new IllegalArgumentException("unknown reply type");
             }
             length = parser.token() == RespParser.Token.LINE && isHeader() ? parser.length() : 0;
             return end;
         } catch (IllegalArgumentException e) {
-            ProtocolException malformed = new ProtocolException("what it says is no answer of Redis");
+            ProtocolException malformed = new ProtocolException("the server sent data that is not a Redis reply");
             malformed.initCause(e);
             throw malformed;
         }
@@ -114,7 +117,7 @@ final class ReplyDecoder {
     private void beginText() throws ProtocolException {
         if (length > longestText) {
             throw new ProtocolException(
-                    "an answer has " + length + " bytes, and the agent has room for " + longestText);
+                    "a reply of " + length + " bytes exceeds the agent's limit of " + longestText + " bytes");
         } else if (length < 0) {
             ended(NodeReply.NIL);
         } else {

@@ -9,9 +9,12 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A command to a node, encoded as it is built. Once it has all its arguments it may be sent any number of times, by any thread. */
+/**
+ * A Redis command that is encoded while it is built. Once it has all its arguments, any thread may send it any number
+ * of times.
+ */
 public final class Request {
-    /** Enough for what is said about one slot. */
+    /** The initial buffer size, which fits a command for one slot. */
     private static final int USUAL_BYTES = 104;
 
     private final String command;
@@ -23,12 +26,12 @@ public final class Request {
         this.command = command;
     }
 
-    /** Without arguments so far. */
+    /** Creates a request without arguments. */
     public static Request of(String command) {
         return new Request(command).arg(command);
     }
 
-    /** Appends an argument, in UTF-8. */
+    /** Appends an argument, encoded as UTF-8. */
     public Request arg(String text) {
         return arg(RespWriter.bytes(text));
     }
@@ -47,7 +50,9 @@ public final class Request {
         return this;
     }
 
-    /** For a list of which the beginning will do: texts that follow so many bytes of others are dropped as they come. */
+    /**
+     * Truncates an array reply: once the kept elements reach the given size, later elements are dropped as they arrive.
+     */
     public Request keeping(long bytes) {
         keptBytes = bytes;
         return this;
@@ -57,17 +62,17 @@ public final class Request {
         return keptBytes;
     }
 
-    /** Number of its words. */
+    /** Returns the number of words, including the command name. */
     int size() {
         return count;
     }
 
-    /** Its words as they are sent. */
+    /** Returns the encoded words. */
     RespWriter words() {
         return words;
     }
 
-    /** Returns the words after the command's name. */
+    /** Returns the words after the command name. */
     List<byte[]> arguments() {
         RespReader reader = new RespReader(new ByteArrayInputStream(words.array(), 0, words.length()), command);
         List<byte[]> all = new ArrayList<>();
@@ -81,7 +86,7 @@ public final class Request {
         return all.subList(1, count);
     }
 
-    /** The command's name alone: an argument may be a password. */
+    /** Returns only the command name, because an argument may be a password. */
     @Override
     public String toString() {
         return command;

@@ -4,8 +4,11 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * For work of several steps, each of which rests on the answers before. A node that runs a long script, or reads its data, refuses every command, and
- * serves again from one moment to the next: its refusal must not pass for "no such command" or "no keys". So it counts as a lost connection.
+ * Treats {@code BUSY} and {@code LOADING} replies as a lost connection. Intended for multi-step work in which each step
+ * depends on earlier replies.
+ *
+ * <p>A node that runs a long script or loads its data rejects every command, and can resume serving at any moment. Such
+ * an error must not be mistaken for "unknown command" or "no keys".
  */
 public final class ServingNode implements NodeCommands {
     private final NodeCommands node;
@@ -22,7 +25,7 @@ public final class ServingNode implements NodeCommands {
     private static Future<List<NodeReply>> served(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (reply.isError("BUSY") || reply.isError("LOADING")) {
-                return Future.failedFuture(new NodeLostException(true, "the node does not serve: " + reply.error()));
+                return Future.failedFuture(new NodeLostException(true, "the node is not serving commands: " + reply.error()));
             }
         }
         return Future.succeededFuture(replies);

@@ -12,11 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a primary count as gone while it saves its final RDB, which can take minutes, so that a replica takes over at once and the save can finish.
+ * Reports a primary as down while it saves its final RDB, which can take minutes. A replica can then take over
+ * immediately, and the save can finish.
  *
- * <p>The server goes on if the save fails. So before the shutdown is reported, a fence and {@code CLIENT KILL} are queued on the agent's connection.
- * The server reads them in the same turn of its event loop as the writes that have queued up meanwhile, and closes those clients before it sends
- * any reply. All on the agent's event loop.
+ * <p>The server keeps running if the save fails. A fence and {@code CLIENT KILL} are therefore queued on the agent's
+ * connection before the shutdown is reported. The server reads them in the same event loop iteration as the writes that
+ * have queued up meanwhile, and closes those clients before it sends any reply. Runs on the agent's event loop.
  */
 final class ShutdownFence {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownFence.class);
@@ -41,7 +42,10 @@ final class ShutdownFence {
         this.server = server;
     }
 
-    /** As {@link NodeProcess#life}, but a managed process that is shutting down is fenced and counts as {@link Life#ENDING}. Never fails. */
+    /**
+     * Same as {@link NodeProcess#life}, except that a managed process that is shutting down is fenced and counts as
+     * {@link Life#ENDING}. Never fails.
+     */
     Future<Life> life(String runId) {
         return process.life(runId)
                 .compose(life -> life == Life.RUNNING && settings.isInCharge()
@@ -57,10 +61,10 @@ final class ShutdownFence {
                 .otherwise(false);
     }
 
-    /** Returns whether the commands are waiting on the connection. */
+    /** Queues the fence if necessary, and returns whether the commands are pending on the connection. */
     private boolean queueFence() {
         if (queued.isComplete()) {
-            LOG.info("The node is saving its RDB before it exits; it counts as gone from now on");
+            LOG.info("The node is saving its RDB before it exits; reporting it as down from now on");
             List<Request> commands = new ArrayList<>(fence.get());
             commands.add(NodeRequests.of("CLIENT", "KILL", "TYPE", "normal"));
             queued = node.run(commands);

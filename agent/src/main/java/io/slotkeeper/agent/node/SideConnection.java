@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A second connection to the node for what takes long: heartbeats, fences and promotions must not stand behind it. Opened
- * only while somebody waits for it: when the node has died, the processor belongs to the failover. All on the agent's event loop.
+ * A secondary connection to a node for slow commands, which must not delay heartbeats, fences and promotions.
+ * Reconnects only while a caller is waiting, because the failover needs the CPU after a node has died. Runs on the
+ * agent's event loop.
  */
 public final class SideConnection implements NodeCommands, NodeConnection.Listener {
     private final Vertx vertx;
@@ -28,12 +29,12 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     private int waiting;
     private boolean refused;
 
-    /** To the agent's own node. Opens nothing yet. */
+    /** Creates a connection to the agent's own node, without opening it. */
     public SideConnection(Vertx vertx, AgentOptions options) {
         this(vertx, options, options.redis());
     }
 
-    /** To another node, which takes the same credentials. Opens nothing yet. */
+    /** Creates a connection to another node that accepts the same credentials, without opening it. */
     public SideConnection(Vertx vertx, AgentOptions options, RedisAddress address) {
         this.vertx = vertx;
         this.address = address;
@@ -47,7 +48,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
         return open().compose(open -> open.run(requests));
     }
 
-    /** Succeeds when it is open, and sends no command. */
+    /** Opens the connection without sending a command. */
     public Future<Void> prepare() {
         return open().mapEmpty();
     }
@@ -55,7 +56,8 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     private Future<NodeConnection> open() {
         if (ready.future().succeeded()) {
             if (refused) {
-                // The server may know the password by now, or the agent have another. What follows stands behind it.
+                // Retry the login: the server may accept the password by now, or the agent may have a new password.
+                // Later commands are pipelined behind AUTH.
                 logIn();
             }
             return Future.succeededFuture(connection.orElseThrow());
@@ -72,11 +74,11 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
                 .recover(e -> Future.failedFuture(
                         e instanceof TimeoutException
                                 ? new NodeLostException(
-                                        false, "no second connection to the node within " + patience + " ms")
+                                        false, "could not open a second connection to the node within " + patience + " ms")
                                 : e));
     }
 
-    /** Closes it; the next use opens another. */
+    /** Closes the connection. The next call opens a new one. */
     public Future<Void> close() {
         Future<Void> closed = connection.map(NodeConnection::close).orElse(Future.succeededFuture());
         connection = Optional.empty();
@@ -106,7 +108,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
 
     @Override
     public void failed(ConnectFailure failure, Throwable cause) {
-        // It is tried again; who waits gives up in time.
+        // NodeConnection retries, and waiting callers time out.
     }
 
     @Override

@@ -3,22 +3,24 @@ package io.slotkeeper.agent.node;
 import java.util.OptionalLong;
 
 /**
- * For how long an answer has been missing, not counting what happened before this agent last stood still: it could not have
- * read an answer then. An agent stands still when its process or its host is stopped, and on an event loop that is blocked.
- * Reads no clock.
+ * Measures how long a reply has been outstanding. Time before the agent's last stall is not counted, because the agent
+ * could not have read a reply during the stall. An agent stalls when its process or host is suspended or its event loop
+ * is blocked. Reads no clock.
  */
 final class Silence {
     private final long standstillNanos;
     private long lastNanos;
     private long awakeSinceNanos;
-    /** When the question was asked that was open on a connection which has been given up. */
+    /** The send time of the probe that was pending on a connection that has since been dropped. */
     private OptionalLong abandonedNanos = OptionalLong.empty();
-    /** When the first question was asked of those that were all put off with {@code BUSY}. */
+    /** The send time of the first probe in the current series of {@code BUSY} replies. */
     private OptionalLong putOffNanos = OptionalLong.empty();
 
     /**
-     * @param standstillNanos a time without a call that is no coincidence any more; longer than the time between two probes
-     * @param now present time, as in all calls
+     * Creates a tracker.
+     *
+     * @param standstillNanos the gap between two calls that counts as a stall; must exceed the probe interval
+     * @param now the current time, as in all other methods
      */
     Silence(long standstillNanos, long now) {
         this.standstillNanos = standstillNanos;
@@ -26,7 +28,7 @@ final class Silence {
         this.awakeSinceNanos = now;
     }
 
-    /** The agent runs; to be told at each probe. */
+    /** Records that the agent is running. Must be called for each probe. */
     void awake(long now) {
         if (now - lastNanos >= standstillNanos) {
             awakeSinceNanos = now;
@@ -34,22 +36,25 @@ final class Silence {
         lastNanos = now;
     }
 
-    /** The connection is given up with a question open. The silence goes on: a node that spins would be busy anew on each. */
+    /**
+     * Records that the connection was dropped with a probe pending. The silence continues, or a spinning node would
+     * count as newly busy on each connection.
+     */
     void abandoned(long askedNanos) {
         abandonedNanos = OptionalLong.of(askedNanos);
     }
 
-    /** The node has answered another connection, or is gone. */
+    /** Records that the node has replied on a new connection or is down. */
     void ended() {
         abandonedNanos = OptionalLong.empty();
     }
 
-    /** A script keeps the node from all but saying so, which is no answer: it may never end. */
+    /** Records a {@code BUSY} reply. Such a reply counts as silence, because the script may never end. */
     void putOff(long askedNanos) {
         putOffNanos = OptionalLong.of(putOffNanos.orElse(askedNanos));
     }
 
-    /** The node has said something else, or its connection broke. */
+    /** Records that the node has sent a reply other than {@code BUSY}, or that its connection broke. */
     void noLongerPutOff() {
         putOffNanos = OptionalLong.empty();
     }
@@ -58,12 +63,15 @@ final class Silence {
         return putOffNanos.isPresent();
     }
 
-    /** When the oldest question was asked that is still open on a former connection, or was put off; else the given time. */
+    /**
+     * Returns the send time of the oldest probe that got {@code BUSY} or was pending on a dropped connection; otherwise
+     * the given time.
+     */
     long since(long askedNanos) {
         return putOffNanos.orElse(abandonedNanos.orElse(askedNanos));
     }
 
-    /** Nanoseconds of silence since a question, at least 0. */
+    /** Returns the nanoseconds of silence since the given send time, at least 0. */
     long nanos(long askedNanos, long now) {
         awake(now);
         return Math.max(0, now - (askedNanos - awakeSinceNanos > 0 ? askedNanos : awakeSinceNanos));

@@ -5,20 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * With {@code replica-serve-stale-data no} a replica refuses most commands while it has no link to its primary, which is when its agent needs them.
- * The setting is its people's, so it is lifted for one pipeline only. A transaction would not do: most commands are refused as they are queued.
+ * Runs commands on a replica that has {@code replica-serve-stale-data no}. Such a replica rejects most commands while
+ * its link is down, which is exactly when the agent needs them.
+ *
+ * <p>The setting belongs to the operator, so it is overridden for one pipeline only. A transaction would not work,
+ * because most commands are rejected when they are queued.
  */
 public final class StaleReplica {
     private static final String SERVES = "replica-serve-stale-data";
 
     private StaleReplica() {}
 
-    /** Whether the node has refused something for that reason, be it within a transaction. */
+    /** Returns whether any reply is a {@code MASTERDOWN} error, including replies inside a transaction. */
     public static boolean hasRefused(List<NodeReply> replies) {
         return replies.stream().anyMatch(reply -> reply.isError("MASTERDOWN") || hasRefused(reply.elements()));
     }
 
-    /** Has a node that {@link #hasRefused} run commands all the same. */
+    /** Runs the requests with the setting overridden. Use only for a node that {@link #hasRefused}. */
     public static Future<List<NodeReply>> run(NodeCommands node, List<Request> requests) {
         List<Request> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVES, "yes")));
         all.addAll(requests);

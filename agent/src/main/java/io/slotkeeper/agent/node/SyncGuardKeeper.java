@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the transitions of the {@link SyncGuard} that need no leader. It works from what the node reports, so it needs no memory. All on the
- * agent's event loop.
+ * Performs the {@link SyncGuard} transitions that need no leader. Works only from the node's reported state, so it
+ * keeps no history. Runs on the agent's event loop.
  */
 final class SyncGuardKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SyncGuardKeeper.class);
@@ -28,7 +28,7 @@ final class SyncGuardKeeper {
         this.address = address;
     }
 
-    /** Blocks full syncs on a process that has started without the guard. Only a leader lifts that. */
+    /** Blocks full syncs on a process that started without the boot guard. Only a leader can unblock them. */
     Future<?> markUnverified() {
         LOG.warn(
                 "The node at {} has started without the boot guard; full syncs are blocked until its data is verified."
@@ -39,7 +39,7 @@ final class SyncGuardKeeper {
                         NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
                         NodeRequests.configSet("repl-diskless-sync", "yes"),
                         NodeRequests.configSet(NodeSettings.SYNC_AT_ONCE, "0")))
-                // Redis 6.2 does not know the last one, and needs none.
+                // Ignore the last reply: Redis 6.2 neither has nor needs that setting.
                 .onSuccess(replies -> replies.stream()
                         .limit(2)
                         .filter(NodeReply::isError)
@@ -47,29 +47,33 @@ final class SyncGuardKeeper {
                                 "The node at {} refused to block full syncs and may overwrite its replicas: {}",
                                 address,
                                 reply.error())))
-                .onFailure(e -> LOG.warn("The node at {} was lost before its full syncs were blocked", address));
+                .onFailure(e -> LOG.warn("Lost the connection to the node at {} before its full syncs were blocked", address));
     }
 
     /**
-     * Takes a fresh view of the node.
+     * Applies the transition that a fresh view of the node calls for, if any.
      *
-     * @param syncRequested a client is waiting for an RDB from this node
+     * @param syncRequested whether a client is waiting for an RDB from this node
      */
     void onView(NodeView view, boolean syncRequested) {
         SyncGuard guard = view.syncGuard();
         if (guard == SyncGuard.FENCED && !view.fenced()) {
             change(view, SyncGuard.OPEN, (info, fenced) -> !fenced);
         } else if (guard == SyncGuard.OPEN && view.fenced() && view.role() == NodeRole.PRIMARY) {
-            // It may have been replaced and still win by gossip; its successor then follows it and must keep its data.
+            // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
+            // replica and must keep its data.
             change(view, SyncGuard.FENCED, (info, fenced) -> fenced);
         } else if (guard.awaitsLeader() && view.linkUp() && syncRequested) {
-            // A backup tool, such as redis-cli --rdb. The replica holds its primary's data, so there is nothing to
-            // verify.
+            // The client is a backup tool, such as redis-cli --rdb. The replica holds its primary's data, so there is
+            // nothing to verify.
             change(view, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
         }
     }
 
-    /** Reads the node again first: the view may be older than a fence, a promotion or another change of the guard. */
+    /**
+     * Changes the guard state after reading the node again, because the view may predate a fence, a promotion or
+     * another guard change.
+     */
     private void change(NodeView view, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
         if (changing) {
             return;
@@ -89,7 +93,7 @@ final class SyncGuardKeeper {
                             : Future.succeededFuture();
                 })
                 .onComplete(done -> changing = false)
-                .onFailure(e -> LOG.debug("The sync guard was not changed; the next probe tries again", e));
+                .onFailure(e -> LOG.debug("Failed to change the sync guard; retrying after the next probe", e));
     }
 
     private static String value(NodeReply setting) {

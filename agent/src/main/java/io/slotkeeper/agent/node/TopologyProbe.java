@@ -10,16 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The part of a probe that depends on the server's mode: which node this is, whom it follows, and which keys it serves. {@link NodeProbe} sends
- * these requests in one pipeline with its own. A node driver implements it, without I/O.
+ * The part of a probe that depends on the server's mode: the node's identity, its primary, and the keys that it serves.
+ * {@link NodeProbe} sends these requests in one pipeline with its own. Each node driver provides an implementation,
+ * which does no I/O.
  *
  * <p>The methods that read replies throw {@link IllegalArgumentException} if a reply is malformed.
  */
 public interface TopologyProbe {
     /**
-     * The node's identity and place among the others. The components are those of {@link NodeView}.
+     * The node's identity and place in the topology. The components match those of {@link NodeView}.
      *
-     * @param followed the primary that the node follows, if it is a replica
+     * @param followed the node's primary, if the node is a replica
      */
     record Position(
             NodeId id,
@@ -30,7 +31,10 @@ public interface TopologyProbe {
             int knownNodes,
             LooseEnds looseEnds) {}
 
-    /** Returns the requests of every heartbeat. A server that is loading must refuse one of them, and a stale replica none. */
+    /**
+     * Returns the requests for every heartbeat. A loading server must reject at least one of them, and a stale replica
+     * must reject none.
+     */
     List<Request> lightRequests();
 
     /** Returns the additional requests of a full probe. */
@@ -45,7 +49,7 @@ public interface TopologyProbe {
     /** Returns the problem that the reply to {@link #settingsRequest} reveals. */
     Optional<NodeProblem> problemOfSettings(NodeReply settings);
 
-    /** Returns why a primary that holds keys cannot be managed, if so. */
+    /** Returns why a primary that holds keys cannot be managed; empty if it can. */
     Optional<NodeProblem> problemOfData();
 
     /** Reads the replies to {@link #lightRequests}. */
@@ -54,19 +58,22 @@ public interface TopologyProbe {
     /** Reads the replies to {@link #fullRequests}, right after {@link #readLight}. */
     void readFull(List<NodeReply> replies, InfoReply server, Map<String, String> settings);
 
-    /** Whether the last light probe shows that {@link #position} may be outdated. */
+    /** Returns whether the last light probe shows that {@link #position} may be outdated. */
     boolean isStale();
 
     /** Returns the result of the last full probe; empty before the first. */
     Optional<Position> position();
 
-    /** Whether the node serves clients, fences aside. */
+    /** Returns whether the node serves clients, ignoring any fence. */
     boolean isServing();
 
-    /** Whether the node is responsible for keys if it is a primary, so that replicas may hold data that it has lost. */
+    /**
+     * Returns whether the node is responsible for keys as a primary, in which case its replicas may hold data that it
+     * has lost.
+     */
     boolean ownsKeys();
 
-    /** Whether another node is migrating keys to this one. */
+    /** Returns whether another node is migrating keys to this node. */
     boolean isImporting();
 
     /** Returns the node's view of its cluster; always empty without cluster mode. */

@@ -4,27 +4,34 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** A node that takes commands, and what it said last. Used on the agent's event loop. */
+/** A node that accepts commands, together with its last reported state. Used on the agent's event loop. */
 public interface WatchedNode extends NodeCommands {
-    /** What is known at this moment. */
+    /** Returns the currently known state. */
     NodeState state();
 
-    /** What the node said last of the cluster. */
+    /** Returns the node's last {@code CLUSTER NODES} reply. */
     Optional<ClusterNodesReply> clusterNodes();
 
-    /** Whether the node's last answer said all; otherwise it was loading or busy, and the view is older. */
+    /**
+     * Returns whether the last probe was answered completely. If not, the node was loading or busy, and the view is
+     * older.
+     */
     boolean isViewFresh();
 
-    /** Whether the server is known to tell other nodes of a takeover only when the transaction around it is over. */
+    /**
+     * Returns whether the server is known to announce a takeover to other nodes only after the enclosing transaction
+     * has ended.
+     */
     boolean announcesAfterTransaction();
 
-    /** Asks the node everything now. Fails with {@link NodeLostException}. */
+    /** Runs a full probe now. Fails with {@link NodeLostException} if the node does not reply. */
     Future<Void> refresh();
 
     /**
-     * Sends commands and, in the same pipeline, asks the node everything: one round trip for an order and its report.
+     * Sends commands and a full probe in one pipeline, so that a command and its node report take one round trip.
      *
-     * @return the replies to the commands; the state is read already. Fails with {@link NodeLostException}
+     * @return the replies to the commands, after the state has been updated. Fails with {@link NodeLostException} if
+     *     the node does not reply
      */
     Future<List<NodeReply>> runAndRead(List<Request> commands);
 }

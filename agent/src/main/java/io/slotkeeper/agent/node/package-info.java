@@ -1,2 +1,2 @@
-/** The agent's connection to its node, the questions it asks there, and what it concludes from the answers. */
+/** The agent's connections to its node, the probes that it sends, and the state that it derives from the replies. */
 package io.slotkeeper.agent.node;

@@ -4,13 +4,14 @@ import io.slotkeeper.core.protocol.Order;
 import io.vertx.core.Future;
 
 /**
- * Carries out one kind of order. Runs on the agent's event loop and never blocks it. Carrying an order out twice does no
- * more than once.
+ * Executes one type of agent command. Runs on the agent's event loop and never blocks it. Handlers are idempotent.
  *
- * @param <O> the kind
+ * @param <O> the command type
  */
 @FunctionalInterface
 public interface OrderHandler<O extends Order> {
-    /** Fails with {@link io.slotkeeper.agent.node.NodeLostException} when the node gives no answer. */
+    /**
+     * Executes the command. Fails with {@link io.slotkeeper.agent.node.NodeLostException} if the node does not reply.
+     */
     Future<Outcome> handle(O order, Permit permit);
 }

@@ -11,13 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a handler reached.
+ * The result of a command handler.
  *
- * @param result what became of the order
- * @param text when done, what the order asks for, mostly nothing; else what went wrong
- * @param offset replication offset where the order asks for one, else -1
- * @param fresh the handler has read the node's state after its last step
- * @param figures what else the order asks for
+ * @param result the status of the command
+ * @param text on success, the text that the command returns, which is usually empty; otherwise the error message
+ * @param offset the replication offset if the command returns one; otherwise -1
+ * @param fresh whether the node's state needs no further refresh, usually because the handler read it after its last
+ *     step
+ * @param figures additional numbers that the command returns
  */
 public record Outcome(Result result, String text, long offset, boolean fresh, Map<String, Long> figures) {
     public static final Outcome DONE = new Outcome(Result.DONE, "", -1, false);
@@ -30,7 +31,7 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
         return new Outcome(Result.FAILED, text, -1, false);
     }
 
-    /** What made a handler give up; the loss of the node is passed on. */
+    /** Converts an exception to a failed outcome. A {@link NodeLostException} is propagated instead. */
     public static Future<Outcome> givenUp(Throwable failure) {
         return failure instanceof NodeLostException
                 ? Future.failedFuture(failure)
@@ -53,7 +54,7 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
         return new Outcome(Result.DONE, "", offset, false);
     }
 
-    /** Done unless the node refused one of the commands. */
+    /** Returns {@link #DONE}, or a failure if the node rejected any of the commands. */
     public static Outcome ofReplies(List<NodeReply> replies) {
         Optional<NodeReply> refused =
                 replies.stream().filter(NodeReply::isError).findFirst();

@@ -7,7 +7,7 @@ import io.slotkeeper.core.protocol.GuardedOrder;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** A running command's right to go on. */
+/** Lets a running command check whether it may still proceed. */
 public final class Permit {
     private final CommandGuard guard;
     private final GuardedOrder command;
@@ -17,29 +17,32 @@ public final class Permit {
         this.command = command;
     }
 
-    /** Why the command must not take its decisive step now, if so: a newer command has come, or it is too late. */
+    /**
+     * Returns why the command must not take its decisive step now: a newer command has arrived, or the deadline has
+     * passed. Empty if it may.
+     */
     public Optional<Refusal> refusal() {
         return guard.check(command, System.nanoTime());
     }
 
-    /** Fails with why the command must not take its decisive step now, if so. */
+    /** Returns a future that fails with the {@link #refusal}, if there is one. */
     public Future<Void> demanded() {
         return refusal()
                 .<Future<Void>>map(refusal -> Future.failedFuture(refusal.text()))
                 .orElse(Future.succeededFuture());
     }
 
-    /** What entitles the command to be carried out. */
+    /** Returns the guard that authorizes the command. */
     public Guard guard() {
         return command.guard();
     }
 
-    /** The shard epoch of the command. */
+    /** Returns the command's shard epoch. */
     public long epoch() {
         return command.guard().epoch();
     }
 
-    /** Nanoseconds that remain, at most what is given. */
+    /** Returns the nanoseconds until the command's deadline, capped at the given value. */
     public long remainingNanos(long atMost) {
         long notAfterNanos = command.guard().notAfterNanos();
         return notAfterNanos == Long.MAX_VALUE ? atMost : Math.min(atMost, notAfterNanos - System.nanoTime());

@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Repeats something until it has a result. Each attempt is over before the next begins: futures that are composed from within each other
- * stay nested, and a thousand of them overflow the stack when the last one ends.
+ * Repeats an asynchronous attempt until it has a result. Each attempt completes before the next starts. Recursively
+ * composed futures would stay nested, and a thousand of them overflow the stack when the last one completes.
  */
 public final class Retry {
     private Retry() {}
 
     /**
-     * Tries at least once.
+     * Runs the attempt at least once, and until it returns a result.
      *
-     * @param attempt an empty result means: again
-     * @param pause between two attempts; must not be over at once
-     * @return fails with the first failure of either
+     * @param attempt returns an empty result to request a retry
+     * @param pause the delay between two attempts; must not complete immediately
+     * @return the result; fails with the first failure of an attempt or a pause
      */
     public static <T> Future<T> until(Supplier<Future<Optional<T>>> attempt, Supplier<Future<?>> pause) {
         Promise<T> end = Promise.promise();

@@ -1,2 +1,2 @@
-/** What every order of the leader has in common: who may carry it out, and what comes of it. */
+/** The types shared by all command handlers: the handler interface, the permit to proceed, and the outcome. */
 package io.slotkeeper.agent.order;

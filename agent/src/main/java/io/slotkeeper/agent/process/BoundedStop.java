@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Stops a process by SIGSTOP and lets it go on by SIGCONT after a time. A small shell does both, so that the process goes on
- * even when the agent, or whoever wanted it stopped, dies meanwhile. It signals the process that it was started for, told by
- * its start time, and no other that got the same pid. Needs {@code sh}, {@code kill} and {@code /proc}.
+ * Suspends a process with SIGSTOP and resumes it with SIGCONT after a fixed time. A small shell script sends both
+ * signals, so the process resumes even if the agent or the requester dies in the meantime.
+ *
+ * <p>The script checks the process's start time, so it never signals another process that has reused the PID. Needs
+ * {@code sh}, {@code kill} and {@code /proc}.
  */
 final class BoundedStop {
     private static final String SCRIPT = """
@@ -24,7 +26,7 @@ final class BoundedStop {
 
     private BoundedStop() {}
 
-    /** Begins; returns as soon as the shell runs. */
+    /** Starts the script and returns as soon as the shell is running. */
     static void begin(long pid, long startTicks, Duration time) throws IOException {
         String seconds = String.format(Locale.ROOT, "%.3f", time.toMillis() / 1000.0);
         new ProcessBuilder(List.of(

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 
 /**
- * Knows how much CPU the agent can count on: the lower of its control group's limit and its share on a contended host. Both change while it runs. All on
- * the agent's event loop; files are read on a worker.
+ * Tracks how much CPU the agent can rely on: the lower of its cgroup limit and its share of a contended host. Both can
+ * change at run time. Runs on the agent's event loop and reads files on a worker thread.
  */
 public final class CpuLimitWatch {
     private static final long USUALLY_NANOS = 10_000_000_000L;
@@ -29,15 +29,15 @@ public final class CpuLimitWatch {
         this.changed = changed;
     }
 
-    /** Thousandths of a core; 0 without a limit. */
+    /** Returns the limit in thousandths of a core; 0 if there is no limit. */
     public long millis() {
         return millis;
     }
 
     /**
-     * Looks again if that is due.
+     * Reads the limit again if a check is due.
      *
-     * @param heldUp the agent was just run late: a limit or contention may have set in
+     * @param heldUp whether the agent was just scheduled late, which may indicate a new limit or contention
      */
     public void look(boolean heldUp) {
         long now = System.nanoTime();

@@ -10,16 +10,17 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * The processor limit of this process, by control groups of either version (cgroups(7)): the lowest of its own group and those above it. In
- * a container only the last of them may be there, as the root. The JDK's own figure is rounded up to whole cores.
+ * Reads this process's CPU limit from cgroups v1 or v2 (see cgroups(7)). The limit is the lowest among the process's
+ * own cgroup and its ancestors. In a container, only one cgroup may be visible, mounted as the root. The JDK's own
+ * value is not used, because it is rounded up to whole cores.
  *
- * @param root of the file system
+ * @param root the root of the file system
  */
 record CpuQuota(Path root) {
     private static final long MILLIS_PER_CORE = 1000;
     private static final Pattern QUOTA_AND_PERIOD = Pattern.compile("([0-9]{1,15}) ([1-9][0-9]{0,14})");
 
-    /** Thousandths of a core; 0 without a limit, and where nobody can tell. Blocks. */
+    /** Returns the limit in thousandths of a core; 0 if there is no limit or it cannot be determined. Blocks. */
     long millis() {
         LongStream.Builder limits = LongStream.builder();
         for (String line : read(root.resolve("proc/self/cgroup")).lines().toList()) {
@@ -48,7 +49,10 @@ record CpuQuota(Path root) {
                 : 0;
     }
 
-    /** Empty for a file that is not there: groups come and go, and not every one has this controller. */
+    /**
+     * Reads a file, or returns an empty string if it is missing. Cgroups can disappear, and not every cgroup has the
+     * CPU controller.
+     */
     private static String read(Path file) {
         try {
             return Files.exists(file)

@@ -16,14 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a process looked at in the moment in which it is killed. Its last thread frees the memory before any socket is closed, but all others exit at
- * once, so one of any two does. That is only a hint: a thread may also end by itself. Waits on a thread of its own.
+ * Triggers a liveness check at the moment a process is killed. The last thread of a dying process frees the memory
+ * before any socket is closed, but all other threads exit immediately. Of any two watched threads, at least one
+ * therefore exits at once.
+ *
+ * <p>A thread exit is only a hint, because a thread may also end on its own. The alarm waits on a dedicated thread.
  */
 final class ExitAlarm {
     private static final Logger LOG = LoggerFactory.getLogger(ExitAlarm.class);
     private static final int WATCHED_THREADS = 2;
 
-    /** The main thread may wait for a processor to die on: the pause between two looks doubles from the first to the last. */
+    /**
+     * The main thread may need to wait for a CPU before it can exit, so the check is repeated. The delay doubles from
+     * this value up to the maximum.
+     */
     private static final long FIRST_PAUSE_NANOS = 50_000;
 
     private static final long LAST_PAUSE_NANOS = 60_000_000;
@@ -40,9 +46,9 @@ final class ExitAlarm {
     }
 
     /**
-     * Watches until the process is dead; where the system cannot, the log says why.
+     * Watches a process until it is dead. If the system does not support this, the reason is logged.
      *
-     * @param look tells whether it is dead; on the alarm's thread, and may block
+     * @param look returns whether the process is dead; runs on the alarm's thread and may block
      */
     static ExitAlarm set(long pid, BooleanSupplier look) {
         ExitAlarm alarm = new ExitAlarm(pid, look);
@@ -52,7 +58,7 @@ final class ExitAlarm {
         return alarm;
     }
 
-    /** Its thread ends soon. */
+    /** Cancels the alarm. Its thread exits shortly afterwards. */
     void cancel() {
         cancelled = true;
         exits.ifPresent(ThreadExits::cancel);
@@ -62,13 +68,13 @@ final class ExitAlarm {
         try (ThreadExits opened = ThreadExits.open()) {
             exits = Optional.of(opened);
             watch(opened);
-            // To end a thread takes a processor from the failover.
+            // Delay this thread's exit, which would take CPU time from the failover.
             LockSupport.parkNanos(LAST_PAUSE_NANOS);
         } catch (NoSuchFileException e) {
-            LOG.debug("Process {} has ended before it was watched", pid);
+            LOG.debug("Process {} exited before it could be watched", pid);
         } catch (IOException | UncheckedIOException e) {
             LOG.info(
-                    "A crash of process {} is noticed by its connection or the next probe, not at once: {}",
+                    "Immediate crash detection is unavailable for process {}; a crash will be detected through its connection or the next probe: {}",
                     pid,
                     e.getMessage());
         }
@@ -96,7 +102,10 @@ final class ExitAlarm {
         return false;
     }
 
-    /** The oldest, which a server keeps for life. Not the main thread, whose exit is told with the last; and none twice, for a debugger keeps dead ones. */
+    /**
+     * Returns the oldest threads, which a server keeps for its lifetime. Skips the main thread, whose exit is signaled
+     * only with the last thread's. Never returns a thread twice, because a debugger keeps dead threads listed.
+     */
     private List<Long> nextThreads() throws IOException {
         try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
             List<Long> threads = tasks.map(

@@ -5,21 +5,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Judges a node that leaves a probe unanswered. Pure but for the samples it remembers.
+ * Classifies a node that does not answer a probe. Does no I/O; its only state is the recorded samples.
  *
  * <pre>
- * silent for      the process                                          verdict
- * hang-after      stopped, dead, or waiting for a device, and without  HUNG
- *                 CPU time, for half of hang-after
- * hang-after      runs, or sleeps of its own accord                    BUSY
- * hang-after      cannot be seen                                       SILENT
- * busy-after      whatever it does                                     HUNG
+ * silent for      state of the process                                  result
+ * hang-after      stopped, dead, or in uninterruptible sleep, and has   HUNG
+ *                 used no CPU time for half of hang-after
+ * hang-after      running, or sleeping voluntarily                      BUSY
+ * hang-after      not visible to the agent                              SILENT
+ * busy-after      any                                                   HUNG
  * </pre>
  *
- * <p>Time for which the process waited for a processor is no silence: it is not busy, let alone hung, when it was not run.
+ * <p>Time that the process spent waiting for a CPU does not count as silence. A process that was not scheduled is
+ * neither busy nor hung.
  *
- * <p>A node that was given long work is excused: it is BUSY also after busy-after, and when it cannot be seen; only one that is
- * stuck is HUNG.
+ * <p>A node that was given a long command is allowed to be silent. It stays BUSY after busy-after and when its process
+ * is not visible, and is HUNG only if the process is stuck.
  */
 final class HangVerdict {
     private final long hangAfterNanos;
@@ -35,9 +36,10 @@ final class HangVerdict {
     }
 
     /**
-     * Another look at the process; empty when it cannot be seen.
+     * Records a sample of the process.
      *
-     * @param waited for how long it has waited for a processor since its start
+     * @param stat empty if the process is not visible
+     * @param waited the total nanoseconds that the process has waited for a CPU since its start
      */
     void sample(Optional<ProcessStat> stat, long waited, long now) {
         waitedBefore = waitedBefore.isPresent() ? waitedBefore : OptionalLong.of(waited);
@@ -53,14 +55,14 @@ final class HangVerdict {
         last = stat;
     }
 
-    /** The node answers. */
+    /** Discards the samples because the node has replied. */
     void forget() {
         last = Optional.empty();
         waitedBefore = OptionalLong.empty();
         waitedNanos = 0;
     }
 
-    /** The verdict on a node that has been silent for at least {@code hang-after}. */
+    /** Classifies a node that has been silent for at least {@code hang-after}. */
     ProcessState judge(long silentNanos, boolean excused, long now) {
         if (silentNanos - waitedNanos >= busyAfterNanos && !excused) {
             return ProcessState.HUNG;

@@ -5,8 +5,8 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 
 /**
- * The system calls that the JDK does not offer, for 64-bit Linux. Each throws {@link LastErrorException} when it fails; the first use of the
- * class throws a {@link LinkageError} where JNA cannot be loaded.
+ * System calls for 64-bit Linux that the JDK does not offer. Each call throws {@link LastErrorException} on failure.
+ * The first use of this class throws a {@link LinkageError} if JNA cannot be loaded.
  */
 final class Libc {
     static final int ESRCH = 3;
@@ -15,11 +15,11 @@ final class Libc {
     static final int EFD_CLOEXEC = 0x80000;
     static final int PIDFD_THREAD = 0x80;
 
-    /** musl, and glibc before 2.36, have no function for it. */
+    /** The system call number of {@code pidfd_open}, for which musl and glibc before 2.36 have no wrapper. */
     static final long SYS_PIDFD_OPEN = 434;
 
     static {
-        // Else JNA leaves directories in the user's home, and runs ldconfig.
+        // Without these properties, JNA creates directories in the user's home and runs ldconfig.
         System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
         System.getProperties().putIfAbsent("jna.platform.library.path", "");
         Native.register(Libc.class, NativeLibrary.getProcess());
@@ -33,7 +33,11 @@ final class Libc {
 
     static native long write(int descriptor, long[] words, long bytes) throws LastErrorException;
 
-    /** @param entries two for each {@code struct pollfd} of a little-endian machine: the descriptor, and the events */
+    /**
+     * Calls poll(2).
+     *
+     * @param entries two ints per {@code struct pollfd} on a little-endian machine: the descriptor and the events
+     */
     static native int poll(int[] entries, long count, int timeoutMillis) throws LastErrorException;
 
     static native int close(int descriptor) throws LastErrorException;

@@ -1,14 +1,14 @@
 package io.slotkeeper.agent.process;
 
-/** How far a process is from its end. */
+/** Whether a process is running, exiting or has exited. */
 public enum Life {
-    /** It may carry out commands, now or later. */
+    /** The process may execute commands, now or later. */
     RUNNING,
     /**
-     * It never will again, but the kernel is not done with it. Its sockets are closed last, after its core dump is written and its
-     * memory is freed: some 100 ms for each GB.
+     * The process will never execute another command, but the kernel is still cleaning up. The sockets are closed last,
+     * after the core dump is written and the memory is freed, which takes about 100 ms per GB.
      */
     ENDING,
-    /** It holds nothing any more. */
+    /** The process has released all its resources. */
     ENDED
 }

@@ -11,9 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Which process listens on a TCP port, as Linux tells it in {@code /proc}. Stateless; reads files, so not for event loops. */
+/**
+ * Checks in Linux's {@code /proc} whether a process listens on a TCP port. Stateless; reads files, so it must not run
+ * on an event loop.
+ */
 final class ListeningSockets {
-    /** Local port, and inode, of a socket in state 0A, which is LISTEN. */
+    /** Captures the local port and the inode of a socket in state 0A, which is LISTEN. */
     private static final Pattern LISTENING = Pattern.compile(
             " *[0-9]+: [0-9A-F]+:([0-9A-F]{4}) [0-9A-F]+:[0-9A-F]{4} 0A [^ ]+ [^ ]+ [^ ]+ +[0-9]+ +[0-9]+ ([0-9]+) .*");
 
@@ -22,10 +25,10 @@ final class ListeningSockets {
     private ListeningSockets() {}
 
     /**
-     * Whether a process has a socket open that listens on a port, in whatever network namespace.
+     * Returns whether a process has a listening socket on the port, in any network namespace.
      *
-     * @param process its directory in {@code /proc}
-     * @throws IOException if its files may not be read, or it has ended
+     * @param process the process's directory in {@code /proc}
+     * @throws IOException if the process's files are not readable or the process has exited
      */
     static boolean has(Path process, int port) throws IOException {
         Set<String> sockets = new HashSet<>();
@@ -48,7 +51,7 @@ final class ListeningSockets {
         }
     }
 
-    /** A file that was closed since it was listed is none. */
+    /** Returns the target of a file descriptor link; empty if the descriptor was closed after it was listed. */
     private static String target(Path file) {
         try {
             return Files.readSymbolicLink(file).toString();

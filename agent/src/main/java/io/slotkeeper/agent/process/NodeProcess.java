@@ -20,10 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's process, as far as this agent sees it: on the same machine and in the same pid namespace. It is looked up by the
- * pid that the node told, and believed only if its name is that of a server, and either its title has the node's port and
- * its start fits the up-time that the node told, or it listens on that port: the title can be switched off, and the up-time is wrong
- * once somebody has set the wall clock. All on the agent's event loop; files are read on a worker.
+ * The node's operating system process, which the agent can see only on the same machine and in the same PID namespace.
+ *
+ * <p>The process is looked up by the PID that the node reported. It is accepted only if it has a server's name and
+ * passes one of two checks: its title contains the node's port and its start time matches the reported uptime, or it
+ * listens on that port. The second check is needed because the title can be disabled, and the uptime is wrong after the
+ * wall clock has been set.
+ *
+ * <p>Runs on the agent's event loop and reads files on a worker thread.
  */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -41,27 +45,31 @@ public final class NodeProcess {
     private Optional<Found> found = Optional.empty();
     private boolean sampling;
 
-    /** A process that was recognised. */
+    /** A process that has been identified as the node's. */
     private record Found(String runId, ProcessHandle handle, long startTicks, WaitingTime waiting) {}
 
     /**
-     * What a node says of its process.
+     * The process details that a node reports.
      *
-     * @param runId drawn at its start
-     * @param pid in its own pid namespace
-     * @param port that it listens on
-     * @param upSeconds for how long it has run
+     * @param runId the random ID generated at startup
+     * @param pid the PID in the node's own PID namespace
+     * @param port the port on which the node listens
+     * @param upSeconds the uptime
      */
     public record Introduction(String runId, long pid, int port, long upSeconds) {}
 
     /**
-     * What the process of a run was found to be.
+     * The result of a liveness check on the process with the given run ID.
      *
-     * @param nanos {@link System#nanoTime()} before it was looked at
+     * @param nanos the {@link System#nanoTime()} just before the check
      */
     public record Look(String runId, Life life, long nanos) {}
 
-    /** @param died hears unasked that the process is dead, where the system tells of that ({@link ExitAlarm}) */
+    /**
+     * Creates an instance that has no process yet.
+     *
+     * @param died called as soon as the process dies, on systems that support {@link ExitAlarm}
+     */
     public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<Look> died) {
         this.died = died;
         this.vertx = vertx;
@@ -69,7 +77,7 @@ public final class NodeProcess {
                 new HangVerdict(timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
     }
 
-    /** The node has said who it is. */
+    /** Looks up the process that the node has reported, unless it is already known. */
     public void introduced(Introduction node) {
         if (found.filter(f -> f.runId.equals(node.runId())).isPresent()) {
             return;
@@ -82,7 +90,7 @@ public final class NodeProcess {
                     LOG.debug(
                             "The process of the node on port {} is {}",
                             node.port(),
-                            process.isPresent() ? "seen" : "not seen");
+                            process.isPresent() ? "visible to the agent" : "not visible to the agent");
                 })
                 .onFailure(e -> LOG.warn("The process of the node on port {} cannot be looked up", node.port(), e));
     }
@@ -103,7 +111,7 @@ public final class NodeProcess {
         return dead;
     }
 
-    /** Waits for no death any more. */
+    /** Stops watching for the process's exit. */
     public void close() {
         closed = true;
         alarm.ifPresent(ExitAlarm::cancel);
@@ -142,7 +150,7 @@ public final class NodeProcess {
         try {
             return ListeningSockets.has(PROC.resolve(Long.toString(node.pid())), node.port());
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("Whether process {} listens on port {} cannot be seen", node.pid(), node.port(), e);
+            LOG.debug("Cannot determine whether process {} listens on port {}", node.pid(), node.port(), e);
             return false;
         }
     }
@@ -151,12 +159,12 @@ public final class NodeProcess {
         return Files.readString(PROC.resolve(pid + "/" + file), StandardCharsets.ISO_8859_1);
     }
 
-    /** Whether the agent sees the process and may kill it. */
+    /** Returns whether the agent can see the process and is permitted to kill it. */
     public boolean canKill() {
         return found.isPresent();
     }
 
-    /** The node leaves a probe unanswered: look what its process does. */
+    /** Samples the process's state. Called while a probe is unanswered. */
     public void watch() {
         if (sampling || found.isEmpty()) {
             return;
@@ -170,7 +178,10 @@ public final class NodeProcess {
                 .onComplete(looked -> sampling = false);
     }
 
-    /** How far the process of a run is from its end; {@link Life#RUNNING} when nobody can tell. Never fails. */
+    /**
+     * Checks the liveness of the process with the given run ID. Returns {@link Life#RUNNING} if it cannot be
+     * determined. Never fails.
+     */
     public Future<Life> life(String runId) {
         return of(runId)
                 .compose(process -> vertx.executeBlocking(() -> lifeOf(process), false))
@@ -191,9 +202,9 @@ public final class NodeProcess {
     }
 
     /**
-     * For how long the process has waited for a processor since its start: its main thread, which reads the commands.
+     * Returns how long the process's main thread, which reads the commands, has waited for a CPU since its start.
      *
-     * @return nanoseconds; 0 when nobody can tell. Never fails
+     * @return the time in nanoseconds; 0 if it cannot be determined. Never fails
      */
     public Future<Long> waitedNanos(String runId) {
         return of(runId)
@@ -212,7 +223,7 @@ public final class NodeProcess {
         T of(ProcessFiles files) throws IOException;
     }
 
-    /** Runs it on a worker. Fails if the agent does not see the process of that run. */
+    /** Runs the inspection on a worker thread. Fails if the agent cannot see the process with the given run ID. */
     public <T> Future<T> inspect(String runId, Inspection<T> inspection) {
         return of(runId).compose(process -> {
             long pid = process.handle.pid();
@@ -221,24 +232,25 @@ public final class NodeProcess {
         });
     }
 
-    /** The node answers. */
+    /** Resets hang detection because the node has replied. */
     public void answered() {
         verdict.forget();
     }
 
     /**
-     * What to call a node that has been silent for at least {@code hang-after}.
+     * Classifies a node that has been silent for at least {@code hang-after}.
      *
-     * @param excused it was given long work
+     * @param excused whether the node was given a long command
      */
     public ProcessState judge(long silentNanos, boolean excused) {
         return verdict.judge(silentNanos, excused, System.nanoTime());
     }
 
     /**
-     * Kills the process, if it is the one that is meant.
+     * Kills the process if it has the given run ID.
      *
-     * @return done when it is dead; fails with a sentence when it cannot be killed, or does not die in time
+     * @return a future that completes when the process is dead, and fails with a readable message if it cannot be
+     *     killed or does not die in time
      */
     public Future<Void> kill(String runId) {
         return of(runId).compose(this::kill);
@@ -247,19 +259,18 @@ public final class NodeProcess {
     private Future<Found> of(String runId) {
         return found.filter(f -> f.runId.equals(runId))
                 .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture("the agent does not see the process of that run, or may not signal"
-                        + " it; it must be stopped or restarted by other means"));
+                .orElseGet(() -> Future.failedFuture("the agent cannot see the server process with that run ID, or is not permitted to signal" + " it; stop or restart the server by other means"));
     }
 
     private Future<Void> kill(Found target) {
         ProcessHandle handle = target.handle;
         LOG.warn("Killing process {} of the node", handle.pid());
-        // Java compares the start time, so that a pid that was given away again is not hit.
+        // Java compares the start time, so a process that has reused the PID is not killed.
         return vertx.executeBlocking(
                         () -> {
                             if (stat(target).isPresent() && !handle.destroyForcibly() && handle.isAlive()) {
                                 throw new IOException(
-                                        "process " + handle.pid() + " may not be killed by this agent's user");
+                                        "the agent's user is not permitted to kill process " + handle.pid());
                             }
                             return null;
                         },
@@ -268,18 +279,19 @@ public final class NodeProcess {
                         target,
                         ProcessStat::isDead,
                         System.nanoTime() + KILL_WITHIN_NANOS,
-                        "was killed and is not dead yet"));
+                        "was sent SIGKILL but has not exited yet"));
     }
 
     /**
-     * Stops the process, if it is the one that is meant. It goes on after the time even when this agent is gone by then.
+     * Suspends the process if it has the given run ID. The process resumes after the given time, even if this agent has
+     * exited by then.
      *
-     * @param time how long it stays stopped
-     * @return done when it is stopped; fails with a sentence when it cannot be
+     * @param time how long the process stays suspended
+     * @return a future that completes when the process is suspended, and fails with a readable message otherwise
      */
     public Future<Void> stop(String runId, Duration time) {
         return of(runId).compose(target -> {
-            LOG.warn("Stopping process {} of the node for {} ms", target.handle.pid(), time.toMillis());
+            LOG.warn("Suspending process {} of the node for {} ms", target.handle.pid(), time.toMillis());
             return vertx.executeBlocking(
                             () -> {
                                 BoundedStop.begin(target.handle.pid(), target.startTicks, time);
@@ -290,11 +302,11 @@ public final class NodeProcess {
                             target,
                             s -> s.state() == 'T',
                             System.nanoTime() + STOP_WITHIN_NANOS,
-                            "was to be stopped and is not"));
+                            "was not suspended in time"));
         });
     }
 
-    /** Waits for a state, or for the end of the process. */
+    /** Waits until the process reaches a state or exits. */
     private Future<Void> until(Found process, Predicate<ProcessStat> reached, long untilNanos, String late) {
         return vertx.executeBlocking(
                         () -> stat(process).filter(reached.negate()).isEmpty(), false)

@@ -4,21 +4,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files of another process, resolved as that process sees them: it may have another root directory.
+ * Resolves the files of another process as that process sees them, because it may have a different root directory.
  *
- * @param proc its directory in {@code /proc}
+ * @param proc the process's directory in {@code /proc}
  */
 public record ProcessFiles(long pid, Path proc) {
     /**
-     * Resolves an absolute path of the process. Its root is hidden when it runs in a user namespace of its own, as with systemd's {@code PrivateUsers};
-     * the agent's root is used then. Blocks.
+     * Resolves an absolute path of the process. Falls back to the agent's root if the process's root is hidden, which
+     * happens in a separate user namespace such as systemd's {@code PrivateUsers}. Blocks.
      */
     public Path resolve(String path) {
         Path root = proc.resolve("root");
         return Files.isDirectory(root) ? root.resolve(path.replaceFirst("^/+", "")) : Path.of(path);
     }
 
-    /** What its standard output is connected to. */
+    /** Returns the path of the process's standard output. */
     Path standardOutput() {
         return proc.resolve("fd/1");
     }

@@ -3,12 +3,12 @@ package io.slotkeeper.agent.process;
 import java.util.Optional;
 
 /**
- * What {@code /proc/<pid>/stat} says.
+ * The parsed contents of {@code /proc/<pid>/stat}.
  *
- * @param state one letter: R runs, S sleeps, D waits for a device, T is stopped, Z is dead; see proc(5)
- * @param life what follows from that, its flags and the number of its threads
- * @param cpuTicks CPU time used so far, user and system, in clock ticks
- * @param startTicks when the process started, in clock ticks since boot: together with the pid it names a process
+ * @param state the state letter: R running, S sleeping, D uninterruptible sleep, T stopped, Z zombie; see proc(5)
+ * @param life the liveness, derived from the state, the flags and the number of threads
+ * @param cpuTicks the user and system CPU time used so far, in clock ticks
+ * @param startTicks the start time in clock ticks since boot; together with the PID it identifies a process
  */
 record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
     private static final int STATE = 0;
@@ -17,10 +17,16 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
     private static final int SYSTEM_TICKS = 12;
     private static final int THREADS = 17;
     private static final int START_TICKS = 19;
-    /** {@code PF_EXITING} and {@code PF_SIGNALED} of the kernel's sched.h: a thread with either never leaves the kernel again. */
+    /**
+     * {@code PF_EXITING} and {@code PF_SIGNALED} from the kernel's sched.h. A thread with either flag never returns to
+     * user space.
+     */
     private static final long ON_ITS_WAY_OUT = 0x4 | 0x400;
 
-    /** Parses the line; empty when it is none. The name stands in parentheses and may hold anything. */
+    /**
+     * Parses the line; returns empty if it is malformed. The process name is in parentheses and may contain any
+     * character.
+     */
     static Optional<ProcessStat> parse(String line) {
         int nameEnd = line.lastIndexOf(')');
         String[] fields =
@@ -40,7 +46,10 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
         }
     }
 
-    /** State and flags are those of the main thread, which alone carries out commands. Whichever thread ends last frees the memory. */
+    /**
+     * Derives the liveness from the state and flags of the main thread, which alone executes commands. The last thread
+     * to exit frees the memory.
+     */
     private static Life lifeOf(char state, long flags, long threads) {
         if (state == 'Z' || state == 'X') {
             return threads > 1 ? Life.ENDING : Life.ENDED;
@@ -48,12 +57,12 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
         return (flags & ON_ITS_WAY_OUT) == 0 ? Life.RUNNING : Life.ENDING;
     }
 
-    /** It carries out no command any more. */
+    /** Returns whether the process will never execute another command. */
     boolean isDead() {
         return life != Life.RUNNING;
     }
 
-    /** It cannot even begin to answer: stopped, traced, dead, or deep in the operating system. */
+    /** Returns whether the process cannot run at all: it is stopped, traced, dead, or in uninterruptible sleep. */
     boolean isStuck() {
         return "TtZXxD".indexOf(state) >= 0;
     }

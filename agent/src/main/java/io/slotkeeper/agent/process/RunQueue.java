@@ -8,17 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many threads compete with this process for each core of the host.
+ * Measures how many threads compete with this process for each core of the host.
  *
- * @param root of the file system
+ * @param root the root of the file system
  */
 record RunQueue(Path root) {
     private static final Pattern RUNNABLE = Pattern.compile(" ([0-9]{1,9})/[0-9]+ ");
     private static final Pattern CORES = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
-    /** Counted from the first field after the name in {@code /proc/self/stat}. */
+    /** The index of the nice value, counted from the first field after the name in {@code /proc/self/stat}. */
     private static final int NICE = 16;
 
-    /** Returns 0 for a process with raised priority, which goes first, and where the figures cannot be read. Blocks. */
+    /**
+     * Returns the runnable threads per core; 0 if the values cannot be read, or if this process has raised priority and
+     * so runs first. Blocks.
+     */
     double runnablePerCore() {
         try {
             Matcher runnable = RUNNABLE.matcher(read("proc/loadavg"));
@@ -36,7 +39,10 @@ record RunQueue(Path root) {
         return fields.length > NICE && fields[NICE].startsWith("-");
     }
 
-    /** All cores of the host, because the run queue is the host's. The JVM's own count follows the limits of its container. */
+    /**
+     * Returns the number of host cores, because the run queue is host-wide. The JVM's own count reflects the
+     * container's limits.
+     */
     private int cores() throws IOException {
         return CORES.matcher(read("sys/devices/system/cpu/online"))
                 .results()

@@ -10,21 +10,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Recognises a server that is saving its final RDB. It answers no command then, and only its log distinguishes that from a {@code SAVE}, after which
- * it goes on. A log that is not a regular file cannot be read, so such a shutdown is not recognised.
+ * Detects a server that is saving its final RDB. The server answers no commands during that save, and only its log
+ * distinguishes it from a {@code SAVE}, after which the server continues. The shutdown is not detected if the log is
+ * not a regular file, because it cannot be read then.
  */
 public final class ShutdownSave {
     private static final int TAIL_BYTES = 1024;
-    /** The first is logged right before the save; at {@code loglevel warning} one of the others is the last line. */
+    /**
+     * The first message is logged right before the save. At {@code loglevel warning}, one of the others is the last
+     * line.
+     */
     private static final List<String> MESSAGES =
             List.of("Saving the final RDB snapshot before exiting", "User requested shutdown", "scheduling shutdown");
 
     private ShutdownSave() {}
 
     /**
-     * Blocks.
+     * Returns whether the process is saving its final RDB. Blocks.
      *
-     * @param logFile as the server names it; empty for standard output
+     * @param logFile the server's {@code logfile} setting; empty for standard output
      */
     public static boolean isRunning(ProcessFiles process, String directory, String logFile) throws IOException {
         if (!Files.exists(process.resolve(directory).resolve("temp-" + process.pid() + ".rdb"))) {
@@ -36,9 +40,12 @@ public final class ShutdownSave {
         return Files.isRegularFile(log) && announcesShutdown(tail(log), process.pid());
     }
 
-    /** Whether the last line of that process announces its shutdown. A failed or aborted shutdown logs further lines. */
+    /**
+     * Returns whether the process's last log line announces a shutdown. A failed or aborted shutdown logs further
+     * lines.
+     */
     static boolean announcesShutdown(String log, long pid) {
-        // The plain format begins with the pid; Valkey's logfmt and JSON formats name it.
+        // The plain log format starts with the PID. Valkey's logfmt and JSON formats have a pid field.
         Pattern ofProcess = Pattern.compile("(^|pid=|\"pid\":)" + pid + "\\b");
         return log.lines()
                 .filter(line -> ofProcess.matcher(line).find())

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Waits for the exit of threads of other processes; see {@code PIDFD_THREAD} in pidfd_open(2). One thread waits and closes; any may cancel. */
+/**
+ * Waits for threads of other processes to exit; see {@code PIDFD_THREAD} in pidfd_open(2). One thread waits and closes;
+ * any thread may cancel.
+ */
 final class ThreadExits implements AutoCloseable {
     private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
     private static final Set<String> ARCHITECTURES = Set.of("amd64", "aarch64");
@@ -22,15 +25,15 @@ final class ThreadExits implements AutoCloseable {
         this.cancellation = cancellation;
     }
 
-    /** Fails with why this system cannot do it. */
+    /** Opens an instance, or throws with the reason why this system does not support it. */
     static ThreadExits open() throws IOException {
         if (!areToldHere()) {
-            throw new IOException("that needs Linux 6.9 or later on x86_64 or aarch64");
+            throw new IOException("watching thread exits requires Linux 6.9 or later on x86_64 or aarch64");
         }
         try {
             return new ThreadExits(Libc.eventfd(0, Libc.EFD_CLOEXEC));
         } catch (LastErrorException | LinkageError e) {
-            throw new IOException("JNA does not work here: " + e, e);
+            throw new IOException("JNA does not work on this system: " + e, e);
         }
     }
 
@@ -38,7 +41,7 @@ final class ThreadExits implements AutoCloseable {
         return areTold(System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
     }
 
-    /** Whether a system of this kind tells of single threads. */
+    /** Returns whether the given system can signal the exit of individual threads. */
     static boolean areTold(String system, String release, String architecture) {
         Matcher numbers = RELEASE.matcher(release);
         if (!system.equals("Linux") || !ARCHITECTURES.contains(architecture) || !numbers.lookingAt()) {
@@ -48,7 +51,7 @@ final class ThreadExits implements AutoCloseable {
         return major > 6 || (major == 6 && Integer.parseInt(numbers.group(2)) >= 9);
     }
 
-    /** Returns when one of the threads has exited, and at once after {@link #cancel}. Fails when one cannot be watched. */
+    /** Blocks until one of the threads exits or {@link #cancel} is called. Throws if a thread cannot be watched. */
     void awaitAny(List<Long> threads) throws IOException {
         List<Integer> descriptors = new ArrayList<>();
         try {
@@ -61,7 +64,7 @@ final class ThreadExits implements AutoCloseable {
                     .toArray());
         } catch (LastErrorException e) {
             if (e.getErrorCode() != Libc.ESRCH) {
-                throw new IOException("its threads cannot be watched: " + e.getMessage(), e);
+                throw new IOException("the process's threads cannot be watched: " + e.getMessage(), e);
             }
         } finally {
             for (int descriptor : descriptors) {
@@ -83,7 +86,7 @@ final class ThreadExits implements AutoCloseable {
         }
     }
 
-    /** Ends the present wait and all later ones. */
+    /** Cancels the current wait and all later waits. */
     synchronized void cancel() {
         if (!closed) {
             Libc.write(cancellation, new long[] {1}, Long.BYTES);

@@ -5,17 +5,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How long a thread has waited for a CPU since its start, including time that a container's CPU limit held back.
+ * Tracks how long a thread has waited for a CPU since its start, including time throttled by a container's CPU limit.
  *
- * <p>The kernel adds a wait to {@code /proc/<pid>/schedstat} only when the wait ends. A thread that is starved right now would look as if it had had
- * all the time it needs. So the time between two samples also counts when the thread is runnable and has not run in between.
+ * <p>The kernel adds a wait to {@code /proc/<pid>/schedstat} only when the wait ends, so an ongoing wait is not visible
+ * there. The time between two samples therefore also counts if the thread is runnable and has not run in between.
  */
 final class WaitingTime {
     private Optional<Sample> last = Optional.empty();
     private long ongoingNanos;
     private long totalNanos;
 
-    /** The first two figures of {@code schedstat} at one moment; both are 0 where the kernel does not keep them. */
+    /** The first two values of {@code schedstat} at one moment. Both are 0 if the kernel does not record them. */
     record Sample(long ranNanos, long waitedNanos, boolean runnable, long atNanos) {
         private static final Pattern FIGURES = Pattern.compile("\\s*([0-9]{1,18})\\s+([0-9]{1,18})\\b");
 
@@ -27,7 +27,7 @@ final class WaitingTime {
         }
     }
 
-    /** Takes the next sample and returns the total in nanoseconds, which never decreases. */
+    /** Adds a sample and returns the total wait in nanoseconds, which never decreases. */
     long update(Sample sample) {
         Sample previous = last.orElse(sample);
         if (sample.atNanos - previous.atNanos < 0) {

@@ -1,2 +1,2 @@
-/** What the operating system says of the node's process, where the agent may see it. */
+/** Inspects and signals the node's operating system process, if the agent can see it. */
 package io.slotkeeper.agent.process;

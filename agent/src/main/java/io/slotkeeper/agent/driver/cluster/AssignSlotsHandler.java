@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the node the owner of slots that nobody owns; it accepts writes soon afterwards. */
+/** Assigns unowned slots to the node. The node accepts writes shortly afterwards. */
 final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
 
     private final NodeWatch node;
@@ -71,7 +71,8 @@ final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
         List<Request> requests = new ArrayList<>();
         boolean epoch = view.configEpoch() == 0 && order.configEpoch() > 0;
         if (epoch) {
-            // Refused when the node knows others already or has an epoch: then Redis settles it by itself.
+            // Redis rejects this if the node already knows other nodes or has an epoch, and then resolves the epochs
+            // itself.
             requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(order.configEpoch())));
         }
         boolean ranges = view.implies(Capability.SLOT_RANGES);
@@ -88,7 +89,7 @@ final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
             return Outcome.DONE.read();
         }
         return outcome.text().isEmpty()
-                ? Outcome.failed("the node does not own " + missing + " afterwards")
+                ? Outcome.failed("the node still does not own slots " + missing + " after the assignment")
                         .read()
                 : outcome.read();
     }

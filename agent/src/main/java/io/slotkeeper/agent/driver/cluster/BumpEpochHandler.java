@@ -13,8 +13,9 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Gives the node a config epoch above all that it has heard of, unless it has the highest already. Not while it is about to give slots away:
- * with a newer claim it would win them back, and their new owner would delete the keys.
+ * Raises the node's config epoch above all epochs that it knows, unless it already has the highest. The command is
+ * refused during a cutover: with a newer epoch the node would win the slots back, and their new owner would delete the
+ * keys.
  */
 final class BumpEpochHandler implements OrderHandler<Order.BumpEpoch> {
     private final NodeWatch node;
@@ -25,7 +26,9 @@ final class BumpEpochHandler implements OrderHandler<Order.BumpEpoch> {
         this.pause = pause;
     }
 
-    /** The answer counts, not the node's view: there, a replica names the epoch of its primary instead of its own. */
+    /**
+     * Takes the epoch from the reply, because a replica's reported state shows its primary's epoch instead of its own.
+     */
     @Override
     public Future<Outcome> handle(Order.BumpEpoch order, Permit permit) {
         String objection = pause.objection(SlotSet.empty());
@@ -42,7 +45,6 @@ final class BumpEpochHandler implements OrderHandler<Order.BumpEpoch> {
         }
         return EpochReply.parse(reply.text()).orElse(0) > above
                 ? Outcome.DONE
-                : Outcome.failed("the node has to have a config epoch above " + above + " and said " + reply.text()
-                        + "; it takes a higher one as soon as it hears of a node that has one");
+                : Outcome.failed("the node needs a config epoch above " + above + " but replied " + reply.text() + "; it will take a higher epoch once it learns of a node that has one");
     }
 }

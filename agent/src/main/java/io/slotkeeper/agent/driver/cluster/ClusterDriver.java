@@ -37,7 +37,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives a server in cluster mode. */
+/** The node driver for a server in cluster mode. */
 public final class ClusterDriver implements NodeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDriver.class);
 
@@ -52,7 +52,7 @@ public final class ClusterDriver implements NodeDriver {
     private final FencedImports imports;
     private String addressCheckedRun = "";
 
-    /** Opens no connection yet. */
+    /** Creates the driver without connecting. */
     public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch.Listener listener) {
         this.vertx = vertx;
         this.options = options;
@@ -156,11 +156,14 @@ public final class ClusterDriver implements NodeDriver {
         imports.stateRead(state);
     }
 
-    /** A node that has restarted at another address may need no introduction, and would keep sending clients to its old address. */
+    /**
+     * Corrects the node's own address once per process. A node that restarts at a new address may rejoin without
+     * {@code CLUSTER MEET}, and would keep redirecting clients to its old address.
+     */
     private void correctOwnAddress(NodeView view) {
         if (view.configured() && !view.runId().equals(addressCheckedRun)) {
             addressCheckedRun = view.runId();
-            meet.correctOwnAddress().onFailure(e -> LOG.debug("The node's own address was not checked", e));
+            meet.correctOwnAddress().onFailure(e -> LOG.debug("Failed to check the node's own address", e));
         }
     }
 }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a node's identity and slots from {@code CLUSTER NODES}. That reply is large, so heartbeats ask only for {@code CLUSTER INFO}. */
+/**
+ * Reads a node's identity and slots from {@code CLUSTER NODES}. That reply is large, so light probes send only
+ * {@code CLUSTER INFO}.
+ */
 final class ClusterProbe implements TopologyProbe {
     private final CopiedAddress copiedAddress = new CopiedAddress();
     private InfoReply replication = InfoReply.parse("");
@@ -27,7 +30,8 @@ final class ClusterProbe implements TopologyProbe {
     public List<Request> lightRequests() {
         return List.of(
                 NodeRequests.of("CLUSTER", "INFO"),
-                // Only for its refusal: every server says LOADING to this, and none MASTERDOWN.
+                // Sent only to detect loading: every loading server rejects this with LOADING, and no server rejects it
+                // with MASTERDOWN.
                 NodeRequests.of("CLUSTER", "COUNTKEYSINSLOT", "0"));
     }
 
@@ -48,7 +52,10 @@ final class ClusterProbe implements TopologyProbe {
                 : Optional.empty();
     }
 
-    /** Valkey in Raft mode elects primaries by itself. That problem has no name of its own, because earlier leaders could not read one. */
+    /**
+     * Rejects Valkey in Raft mode, which elects primaries by itself. The problem is reported as
+     * {@code UNSUPPORTED_VERSION}, because leaders of earlier releases could not decode a new value.
+     */
     @Override
     public Optional<NodeProblem> problemOfSettings(NodeReply settings) {
         return "raft".equalsIgnoreCase(settings.fields().get("cluster-protocol"))
@@ -87,7 +94,10 @@ final class ClusterProbe implements TopologyProbe {
         summaryAtFullProbe = summary();
     }
 
-    /** Valkey can list nodes by the addresses for clients, which do not show where a replica must connect to its primary. */
+    /**
+     * Returns whether Valkey lists nodes by their client addresses, which do not show the address that a replica must
+     * use for its primary.
+     */
     private static boolean listsClientAddresses(Map<String, String> settings) {
         return !settings.getOrDefault("cluster-announce-client-ipv4", "").isEmpty()
                 || !settings.getOrDefault("cluster-announce-client-ipv6", "").isEmpty();

@@ -26,22 +26,32 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Sends {@code CLUSTER FAILOVER TAKEOVER} and the probe that verifies it as one pipeline, so that one round trip decides. The states of open
- * slots, and {@code CLUSTER FORGET} of former primaries whose claims the node has not received, are in one transaction with the takeover.
+ * Sends {@code CLUSTER FAILOVER TAKEOVER} and the probe that verifies it as one pipeline, so that a promotion takes one
+ * round trip.
+ *
+ * <p>The takeover's transaction also sets the IMPORTING and MIGRATING states, and runs {@code CLUSTER FORGET} for
+ * former primaries whose latest claims the node has not received.
  */
 final class ClusterPromotion implements Promotion {
     private static final long LONGEST_HEARSAY_NANOS = 1_000_000_000L;
-    /** Without the slots of its primary a node cannot be promoted anyway, and then another one is chosen. */
+    /**
+     * How long to wait for the node to learn its primary's slots. Without them the node cannot be promoted, and the
+     * leader picks another replica.
+     */
     private static final long LONGEST_UNAWARE_NANOS = 200_000_000L;
-    /** Nodes shake hands ten times a second. */
+    /**
+     * How long to wait for the node to learn the rest of its primary's slots. Nodes perform handshakes ten times per
+     * second.
+     */
     private static final long LONGEST_PARTIAL_NANOS = 500_000_000L;
 
     private static final long HEARSAY_POLL_MILLIS = 2;
     private static final Request TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
 
     /**
-     * Valkey 9 deletes keys of other nodes' slots with a takeover, and then passes that on as a write: its replicas end by it, and the node takes
-     * over again whenever it reads its append-only file.
+     * A takeover that is not propagated. During a takeover, Valkey 9 deletes keys in other nodes' slots and then
+     * propagates the takeover as a write. That command terminates its replicas, and the node repeats the takeover
+     * whenever it loads its AOF.
      */
     private static final Request UNREPLICATED_TAKEOVER = NodeRequests.of(
             "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
@@ -50,7 +60,11 @@ final class ClusterPromotion implements Promotion {
     private final WatchedNode node;
     private final Runnable hastenRejoin;
 
-    /** @param hastenRejoin makes the new primary accept writes soon after its cluster was in a minority */
+    /**
+     * Creates the promotion steps for a node.
+     *
+     * @param hastenRejoin shortens the delay before the new primary accepts writes after it was in a minority
+     */
     ClusterPromotion(Vertx vertx, WatchedNode node, Runnable hastenRejoin) {
         this.vertx = vertx;
         this.node = node;
@@ -63,10 +77,13 @@ final class ClusterPromotion implements Promotion {
                 .compose(unheard -> unheard.isEmpty()
                         ? refreshFor(order).map(Optional.<String>empty())
                         : Future.succeededFuture(Optional.of(
-                                "the node has not heard yet that slots " + unheard + " belong to another shard")));
+                                "the node has not learned yet that slots " + unheard + " belong to another shard")));
     }
 
-    /** Most promotions save the round trip. What the node has said of slots and their marks may be a second old. */
+    /**
+     * Refreshes the node's state only if needed, which saves most promotions a round trip. The known slots and slot
+     * states may be a second old.
+     */
     private Future<Void> refreshFor(Order.Promote order) {
         boolean known = node.isViewFresh()
                 && order.marks().isEmpty()
@@ -74,11 +91,11 @@ final class ClusterPromotion implements Promotion {
         return known ? Future.succeededFuture() : node.refresh();
     }
 
-    /** As a primary without slots, the node could only delete its keys. */
+    /** Refuses a takeover that would bring no slots, because a primary without slots could only delete its keys. */
     @Override
     public Optional<String> obstacle(Order.Promote order) {
         return isUnaware(takeover(order))
-                ? Optional.of("the node has not heard yet that slots " + order.slots() + " are those of its primary")
+                ? Optional.of("the node has not learned yet that slots " + order.slots() + " belong to its primary")
                 : Optional.empty();
     }
 
@@ -104,7 +121,10 @@ final class ClusterPromotion implements Promotion {
                 .onSuccess(outcome -> hasten());
     }
 
-    /** Where scripts are not allowed, a shard with a primary is better than one without. */
+    /**
+     * Sends the takeover. If Valkey does not allow the script, falls back to the plain takeover, which is better than a
+     * shard without a primary.
+     */
     private Future<List<NodeReply>> send(Order.Promote order, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
         if (!mayBeValkey()) {
             return node.runAndRead(takeOverRequests(order, slots, TAKEOVER));
@@ -127,7 +147,10 @@ final class ClusterPromotion implements Promotion {
         return node.state().view().filter(NodeView::mayBeValkey).isPresent();
     }
 
-    /** A node that has not seen most primaries for long goes on refusing writes for seconds after they are there. */
+    /**
+     * Shortens the rejoin delay. A node that has long been unable to reach most primaries keeps rejecting writes for
+     * seconds after they are back.
+     */
     private void hasten() {
         boolean refuses = node.state()
                 .view()
@@ -139,8 +162,12 @@ final class ClusterPromotion implements Promotion {
     }
 
     /**
-     * The takeover keeps a config epoch that is the highest known, and a replica of Redis 6.2 that has restarted has its primary's, from its file. Redis
-     * would settle the tie by the ids of the two, so the node must not hear of the one before it until the leader has seen to it.
+     * Returns whether the previous primary's config epoch is at least as high as the promoted node's. A takeover keeps
+     * a config epoch that is already the highest known, and a restarted Redis 6.2 replica loads its primary's epoch
+     * from its cluster config file.
+     *
+     * <p>Redis would break the tie by node ID, so the node must forget the previous primary until the leader has
+     * resolved the tie.
      */
     private boolean isTied(NodeId before) {
         long own = node.state()
@@ -155,8 +182,11 @@ final class ClusterPromotion implements Promotion {
     }
 
     /**
-     * The marks come with the promotion, in one step: a moved key must never look missing. A node that is promoted already has
-     * them, and Valkey 9 fails an assertion when a primary with replicas receives slot commands in a transaction.
+     * Builds the takeover requests. The IMPORTING and MIGRATING states are set atomically with the promotion, so that a
+     * migrated key never appears to be missing.
+     *
+     * <p>A node that is already promoted gets no transaction: it has those states, and Valkey 9 fails an assertion when
+     * a primary with replicas receives slot commands in a transaction.
      */
     private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = TakeoverCommands.around(takeover, slots, node);
@@ -181,8 +211,9 @@ final class ClusterPromotion implements Promotion {
     }
 
     /**
-     * The takeover takes the next config epoch after those that the node has heard of. When it does not follow the
-     * former primary yet, or that one has a newer epoch since, this need not be above the former primary's.
+     * Returns whether the takeover might not outrank this former primary. The takeover picks the next config epoch
+     * above those that the node knows. That may be too low if the node does not replicate from the former primary yet,
+     * or does not know its latest epoch.
      */
     private boolean isUnheard(FormerPrimary former) {
         boolean follows = node.state()
@@ -197,9 +228,12 @@ final class ClusterPromotion implements Promotion {
     }
 
     /**
-     * A replica that still takes its shard for the owner of slots that have gone to another would claim them with a younger
-     * config epoch, and their owner would delete its keys. One that takes the primary before its own for the owner of the shard's slots
-     * would get none. It hears of the owner within milliseconds.
+     * Waits for gossip to correct the node's view of slot ownership, which normally takes milliseconds. Returns the
+     * slots that the node still wrongly assigns to its shard.
+     *
+     * <p>A replica that still assigns migrated slots to its own shard would claim them with a newer config epoch, and
+     * their owner would delete its keys. A replica that still assigns the shard's slots to an earlier primary would get
+     * no slots.
      */
     private Future<SlotSet> unheard(Order.Promote order) {
         long start = System.nanoTime();
@@ -215,7 +249,10 @@ final class ClusterPromotion implements Promotion {
                 () -> node.refresh().compose(read -> vertx.timer(HEARSAY_POLL_MILLIS)));
     }
 
-    /** Only a switchover waits to hear of the last slots: its old primary is there to tell, and would have to copy all again. */
+    /**
+     * Returns how long to wait for the node to learn the shard's slots. Only a switchover waits for all of them: its
+     * old primary is still up to announce them, and would otherwise need a full sync.
+     */
     private static long patienceNanos(Order.Promote order, Optional<Takeover> takeover) {
         if (order.minOffset() > 0 && takeover.filter(Takeover::isPartial).isPresent()) {
             return LONGEST_PARTIAL_NANOS;
@@ -231,7 +268,7 @@ final class ClusterPromotion implements Promotion {
         return takeover.map(which).orElse(SlotSet.empty());
     }
 
-    /** By what the node has said last; empty when it is no replica. */
+    /** Predicts the takeover from the node's last reported state; empty if the node is not a replica. */
     private Optional<Takeover> takeover(Order.Promote order) {
         return node.state()
                 .view()
@@ -252,7 +289,10 @@ final class ClusterPromotion implements Promotion {
                 .orElse(SlotSet.empty());
     }
 
-    /** The takeover told all others of the slots that it brought; a handshake tells of all. */
+    /**
+     * Returns {@code CLUSTER MEET} requests for the other nodes. The takeover announced only the slots that it brought,
+     * and a handshake announces all slots.
+     */
     private List<Request> introductions() {
         return node.state()
                 .view()
@@ -267,14 +307,14 @@ final class ClusterPromotion implements Promotion {
 
     private Outcome verified(SlotSet slots, String error) {
         if (!node.isViewFresh()) {
-            return Outcome.unknown("the node answered the takeover (" + error + ") but not what it is now");
+            return Outcome.unknown("the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
         Optional<NodeView> view = node.state().view();
         if (view.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
             return Outcome.DONE;
         }
         boolean primary = view.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
-        String state = primary ? "it owns none of the slots " + slots : "it is no primary";
+        String state = primary ? "it owns none of the slots " + slots : "it is not a primary";
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
     }
 }

@@ -6,8 +6,9 @@ import io.slotkeeper.core.map.NodeId;
 import java.util.Optional;
 
 /**
- * Notices a primary that has moved to another port of the same host: while the replica copied it, one port in the list of nodes went with one
- * that it copied from. When only the first has changed and the link is down, the replica looks where its primary no longer is.
+ * Detects a primary that has moved to another port on the same host. While the link is up, this class records the
+ * primary's port in {@code CLUSTER NODES} together with the replica's {@code master_port}. If only the listed port has
+ * changed and the link is down, the replica is connecting to an outdated address.
  */
 final class CopiedAddress {
     private Optional<Pair> linked = Optional.empty();
@@ -15,10 +16,12 @@ final class CopiedAddress {
     private record Pair(NodeId primary, int listed, long copied) {}
 
     /**
-     * The primary that the node follows; none when it looks for it in vain. See {@link ClusterNodesReply#followed}.
+     * Returns the node's primary; empty if the node connects to an outdated address. See
+     * {@link ClusterNodesReply#followed}.
      *
-     * <p>A primary whose address another server has got is listed without one. Redis that is told to follow it anew stops calling that server.
-     * Valkey takes no notice, and could never be promoted if it passed for astray.
+     * <p>A primary whose address has been taken by another server is listed without an address. A repeated
+     * {@code CLUSTER REPLICATE} makes Redis stop connecting to that server. Valkey ignores the command, so a Valkey
+     * replica is not reported in this case; otherwise it could never be promoted.
      */
     Optional<NodeId> followed(ClusterNodesReply nodes, InfoReply replication, boolean valkey) {
         Optional<NodeId> followed = nodes.followed(replication);

@@ -9,8 +9,9 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
 /**
- * For which slots the clients' writes wait: between the end of their copy and the moment in which they are given away. Only who
- * speaks of these slots may have writes go on, since another leader may have committed meanwhile that they belong to the target.
+ * Tracks the slots for which client writes are paused, from the end of the copy phase until the cutover. Only a command
+ * for these slots may resume writes, because another leader may have committed in the meantime that the slots belong to
+ * the target.
  */
 final class CopyPause {
     private final ClientPause writes;
@@ -21,13 +22,16 @@ final class CopyPause {
         this.writes = writes;
     }
 
-    /** Why nothing else may be copied now; empty when it may. A pause that nobody ended has become a fence, or the node a replica. */
+    /**
+     * Returns why the given slots may not be copied now; empty if they may. An expired pause does not conflict: the
+     * node has been fenced or has become a replica.
+     */
     String objection(SlotSet others) {
         boolean over = slots.isEmpty() || System.nanoTime() - endsNanos > 0;
-        return over || slots.equals(others) ? "" : "writes wait until slots " + slots + " are given away";
+        return over || slots.equals(others) ? "" : "writes are paused until the cutover of slots " + slots + " completes";
     }
 
-    /** Pauses writes; the outcome has the offset after the last of them. */
+    /** Pauses writes. The outcome contains the replication offset after the last write. */
     Future<Outcome> begin(SlotOrder.CopySlots order, Permit permit) {
         slots = order.slots();
         long millis = order.limits().maxMillis() + SlotOrder.CopySlots.PAUSE_MILLIS;
@@ -35,17 +39,20 @@ final class CopyPause {
         return writes.pause(new Order.PauseWrites(millis), permit).onSuccess(paused -> endsNanos = writes.endsNanos());
     }
 
-    /** How long the rest of the keys may take, so that enough of the pause is left to give the slots away. */
+    /** Returns how long the remaining keys may take to copy, so that enough of the pause is left for the cutover. */
     long leftMillis() {
         return (endsNanos - System.nanoTime()) / 1_000_000 - SlotOrder.CopySlots.PAUSE_MILLIS;
     }
 
-    /** Lets writes go on if they wait for these slots. */
+    /** Resumes writes if they are paused for these slots. */
     Future<Outcome> giveUp(SlotSet copied, Permit permit) {
         return slots.isEmpty() || !slots.equals(copied) ? Future.succeededFuture(Outcome.DONE) : end(permit);
     }
 
-    /** The slots are given away. An agent that has just started cannot know whether writes wait for them. */
+    /**
+     * Resumes writes after the cutover of these slots. A newly started agent cannot know whether writes are paused, so
+     * it resumes them if the command is still valid.
+     */
     Future<Outcome> over(SlotSet given, Permit permit) {
         if (slots.isEmpty()) {
             return permit.demanded().compose(permitted -> end(permit));

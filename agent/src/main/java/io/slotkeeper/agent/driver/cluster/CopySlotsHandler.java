@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Copies slots to another node, one copy at a time; see {@link SlotCopy}. */
+/** Copies slots to another node, running one copy at a time; see {@link SlotCopy}. */
 final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
 
     private final Vertx vertx;
@@ -39,7 +39,7 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
     private final HangUps hangUps = new HangUps();
     private Optional<SlotCopy> copy = Optional.empty();
 
-    /** What a copy leaves to the orders that follow it. */
+    /** The state that a copy shares with the commands that follow it. */
     record Handover(CopyPause pause, FinishedCopies finished, SlotSwitches switches) {}
 
     CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, Handover handover) {
@@ -98,7 +98,10 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
                 : Future.succeededFuture();
     }
 
-    /** An agent that was frozen while it connected must not write to slots that have gone on to somebody else since. */
+    /**
+     * Starts a copy, and checks the command again after connecting. An agent that was suspended while connecting must
+     * not write to slots that have since moved to another node.
+     */
     private Future<Outcome> begin(SlotOrder.CopySlots order, Permit permit) {
         finished.forget(order.slots());
         SlotCopy fresh = new SlotCopy(vertx, options, node, order);
@@ -111,25 +114,28 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
                 .compose(permitted -> goOn(fresh, order));
     }
 
-    /** Some servers have more of them in cluster mode; keys there would stay behind. */
+    /**
+     * Fails if the node has keys outside database 0. Some servers support several databases in cluster mode, and those
+     * keys would be left behind.
+     */
     private Future<Void> onlyDatabase0() {
         return node.run(NodeRequests.INFO_KEYSPACE)
                 .compose(info -> !Keyspace.parse(info.text()).otherDatabases().isEmpty()
                         ? Future.failedFuture(MoveProblem.OTHER_DATABASES.say(
-                                "the node has keys in other databases than 0, and only that one can be moved"))
+                                "the node has keys in databases other than 0, and only database 0 can be migrated"))
                         : Future.succeededFuture());
     }
 
     private Future<SlotCopy> known(SlotOrder.CopySlots order) {
         Optional<SlotCopy> mine = copy.filter(now -> now.isOf(order));
-        // What ended it may have come between two orders.
+        // The copy may have failed between two commands.
         return mine.filter(now -> now.problem().isEmpty())
                 .map(Future::succeededFuture)
                 .orElse(Future.failedFuture(mine.map(SlotCopy::problem)
-                        .orElse("no copy of these slots is under way; it has to begin anew")));
+                        .orElse("no copy of these slots is in progress; the copy must start again")));
     }
 
-    /** To write out a big key may take the node long. */
+    /** Allows the node to be silent, because serializing a big key may take a long time. */
     private void excuse(SlotOrder.CopySlots order) {
         watch.excuse(order.limits().maxMillis() + NodeWatch.LONGEST_VALUE_MILLIS);
     }
@@ -153,7 +159,10 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
                         : pause.giveUp(order.slots(), permit).map(resumed -> paused));
     }
 
-    /** The stream does not show every key that gets into another database: {@code MOVE} names none by {@code SELECT}. */
+    /**
+     * Copies the remaining keys and checks the databases again. The replication stream does not reveal every key that
+     * enters another database, because {@code MOVE} needs no {@code SELECT}.
+     */
     private Future<Boolean> copyRest(SlotCopy known, SlotOrder.CopySlots order, long offset) {
         Future<Void> databases =
                 watch.state().view().filter(NodeView::mayBeValkey).isPresent()
@@ -162,7 +171,10 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
         return known.finish(order.within(pause.leftMillis()), offset).compose(databases::map);
     }
 
-    /** Nobody may have moved or opened them by other means since they were listed: then the copies are not what counts. */
+    /**
+     * Verifies that the slots have not been migrated or opened by other means since their keys were listed. Otherwise
+     * the copied keys are not authoritative.
+     */
     private Outcome held(SlotSet slots, Outcome paused) {
         boolean held = watch.state()
                 .view()
@@ -171,16 +183,18 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
                 .isPresent();
         return held
                 ? paused
-                : Outcome.failed("slots " + slots + " are not all the node's own any more, or are open: somebody moves"
-                        + " them by other means");
+                : Outcome.failed("the node no longer owns all of slots " + slots + ", or some are IMPORTING or MIGRATING: another tool" + " is migrating them");
     }
 
-    /** A copy changes nothing that a report tells. */
+    /** Returns the outcome of a copy step. A copy changes nothing in the node report, so no refresh is needed. */
     private static Outcome copied(SlotCopy copy, boolean complete) {
         return Outcome.DONE.read().with(copy.figures(complete).toMap());
     }
 
-    /** A target that does not say how far it is has the keys all the same. */
+    /**
+     * Returns the outcome of a complete copy. The target has the keys even if it does not report its replication
+     * position.
+     */
     private Future<Outcome> complete(SlotCopy known) {
         Outcome outcome = copied(known, true);
         return known.reached().map(reached -> {
@@ -193,7 +207,7 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
         });
     }
 
-    /** Writes wait on only if the copy is complete; nobody commits anything else. */
+    /** Keeps writes paused only if the copy is complete, because the leader never commits an incomplete copy. */
     private Future<Outcome> ended(Outcome outcome, SlotOrder.CopySlots order, Permit permit) {
         boolean complete = outcome.result() == Result.DONE && outcome.figures().get("left") == 0;
         return complete

@@ -10,7 +10,10 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
-/** Ends the claim of a node that was taken out of the cluster, and the marks by which Valkey would make another. Its keys stay. */
+/**
+ * Removes the slot claims of a node that was removed from the cluster. Also clears the IMPORTING states from which
+ * Valkey would derive a new claim. The node keeps its keys.
+ */
 final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
     private final WatchedNode node;
 
@@ -26,7 +29,7 @@ final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
                         nodes.lines().stream().anyMatch(line -> order.members().contains(line.id())))
                 .map(this::disclaim)
                 .orElseGet(() -> Future.succeededFuture(Outcome.failed(
-                        "the node names no member of this cluster, so its slots may be those of another"))));
+                        "the node knows no member of this cluster, so its slots may belong to another cluster"))));
     }
 
     private Future<Outcome> disclaim(ClusterNodesReply nodes) {
@@ -34,7 +37,7 @@ final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
         return node.runAndRead(SlotCommands.unassign(slots))
                 .map(replies -> claimsNothing()
                         ? Outcome.DONE.read()
-                        : Outcome.failed("the node still owns slots afterwards").read());
+                        : Outcome.failed("the node still owns slots after CLUSTER DELSLOTS").read());
     }
 
     private boolean claimsNothing() {

@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the node a replica of a primary that it knows. */
+/** Makes the node a replica of a primary that it already knows. */
 final class FollowHandler implements OrderHandler<Order.Follow> {
-    /** For more replicas than there are, and for a millisecond. */
+    /** Advances the replication offset by waiting 1 ms for more replicas than exist. */
     private static final List<Request> LEAVE_HISTORY =
             List.of(NodeRequests.of("CLIENT", "UNPAUSE"), NodeRequests.of("WAIT", "1000", "1"));
 
@@ -50,9 +50,9 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
         if (stray.isStray()) {
             return stray.follow(primary)
                     .map(tried -> verified(
-                            primary, "it replicates and calls itself a primary, a fault of its server; restart it"));
+                            primary, "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
         }
-        // Only of one that was just seen without slots and keys.
+        // A primary gets here only if it was just seen without slots and keys.
         boolean leads = node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY)
@@ -63,11 +63,14 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     }
 
     /**
-     * A primary that hears by gossip that it has lost slots deletes their keys, and before Redis 7.2 its stream says nothing of that. Its successor
-     * would let it go on from its offset: in sync, and without keys. Some bytes that the successor never had make it copy all. {@code WAIT}
-     * adds them also behind a fence, but not while writes are paused; a node without slots needs no pause.
+     * Forces a full sync for a former primary. A primary that learns through gossip that it has lost slots deletes
+     * their keys, and before Redis 7.2 its replication stream does not record that. Its successor would accept a
+     * partial resync, leaving a replica that is in sync but has no keys.
      *
-     * @return why it could not be done; empty when it is done, or needless
+     * <p>Appending bytes that the successor never had forces a full sync. {@code WAIT} appends such bytes even on a
+     * fenced node, but not while writes are paused. A node without slots needs no pause.
+     *
+     * @return the reason for a failure; empty if the step succeeded or was unnecessary
      */
     private Future<String> leaveHistory() {
         return replication().compose(before -> {
@@ -77,8 +80,7 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
             return node.run(LEAVE_HISTORY).compose(replies -> replication()
                     .map(after -> after.offset() > before.offset()
                             ? ""
-                            : "it has no keys, and cannot be made to copy all: "
-                                    + Outcome.ofReplies(replies).text()));
+                            : "it has no keys, and a full sync could not be forced: " + Outcome.ofReplies(replies).text()));
         });
     }
 
@@ -94,9 +96,12 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     }
 
     /**
-     * Others take a former primary for the owner of the slots that it gave up until they hear that it is a replica: with a heartbeat after seconds, with
-     * a handshake at once. Not with its primary, which may have forgotten it on purpose; and only with those that are connected, since the address of
-     * another may be a stranger's by now.
+     * Returns {@code CLUSTER MEET} requests that announce a former primary's new role. Other nodes treat it as the
+     * owner of its former slots until they learn that it is a replica. That takes seconds through gossip, and is
+     * immediate with a handshake.
+     *
+     * <p>The new primary is skipped, because it may have forgotten the node on purpose. Unreachable nodes are skipped,
+     * because their addresses may belong to unrelated servers by now.
      */
     private List<Request> announcements(NodeId primary) {
         ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
@@ -112,8 +117,8 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
         if (follows(primary)) {
             return Outcome.DONE.read();
         }
-        String why = error.isEmpty() ? "it follows another primary afterwards" : error;
-        return Outcome.failed("the node does not follow " + primary.abbreviated() + ": " + why)
+        String why = error.isEmpty() ? "it has a different primary after CLUSTER REPLICATE" : error;
+        return Outcome.failed("the node did not become a replica of " + primary.abbreviated() + ": " + why)
                 .read();
     }
 
@@ -134,19 +139,17 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
                     "the node cannot be used: " + node.state().problem().text());
         }
         if (view.get().id().equals(primary)) {
-            return Optional.of("the node cannot follow itself; order another primary");
+            return Optional.of("the node cannot be a replica of itself; choose another primary");
         }
         if (nodes.get().node(primary).isEmpty()) {
             return Optional.of(
-                    "the node does not know " + primary.abbreviated() + " yet; introduce them with Meet and try again");
+                    "the node does not know " + primary.abbreviated() + " yet; retry after CLUSTER MEET has connected them");
         }
         if (view.get().role() == NodeRole.PRIMARY && !view.get().slots().isEmpty()) {
-            return Optional.of("the node is a primary and owns slots "
-                    + view.get().slots() + "; Redis makes only a primary without slots and keys a replica");
+            return Optional.of("the node is a primary and owns slots " + view.get().slots() + "; a primary can become a replica only without slots and keys");
         }
         if (view.get().role() == NodeRole.PRIMARY && view.get().keys() > 0) {
-            return Optional.of("the node is a primary and holds " + view.get().keys()
-                    + " keys; Redis makes only a primary without slots and keys a replica");
+            return Optional.of("the node is a primary and holds " + view.get().keys() + " keys; a primary can become a replica only without slots and keys");
         }
         return Optional.empty();
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes the node forget those that do not belong to the cluster. Nobody who owns slots is forgotten. */
+/** Makes the node forget all nodes that are not members of the cluster. A node that owns slots is never forgotten. */
 final class ForgetHandler implements OrderHandler<Order.Forget> {
     private final NodeWatch node;
 
@@ -40,13 +40,12 @@ final class ForgetHandler implements OrderHandler<Order.Forget> {
                                     .toList())
                             .map(Outcome::ofReplies);
             return forgotten.map(outcome -> outcome.result() == Result.DONE && !owners.isEmpty()
-                    ? Outcome.failed("nodes that do not belong to the cluster own slots: " + names(owners)
-                            + "; give the slots back, then they are forgotten")
+                    ? Outcome.failed("nodes that do not belong to the cluster own slots: " + names(owners) + "; move the slots back to members, and these nodes will be forgotten")
                     : outcome.read());
         });
     }
 
-    /** Names the others and forgets nobody. */
+    /** Lists the non-members that the node knows, without forgetting any. */
     Future<Outcome> survey(Order.Survey order, Permit permit) {
         return node.refresh().map(read -> {
             Set<NodeId> members = Set.copyOf(order.members());
@@ -58,12 +57,12 @@ final class ForgetHandler implements OrderHandler<Order.Forget> {
                             .count());
             return strangers.isEmpty()
                     ? Outcome.DONE.with(known).read()
-                    : Outcome.failed("Without an agent: "
+                    : Outcome.failed("Nodes without an agent: "
                                     + strangers.stream()
                                             .map(line ->
                                                     line.id().abbreviated() + " at " + line.host() + ":" + line.port())
                                             .collect(Collectors.joining(", "))
-                                    + "; start an agent beside each.")
+                                    + "; start an agent next to each node.")
                             .with(known)
                             .read();
         });

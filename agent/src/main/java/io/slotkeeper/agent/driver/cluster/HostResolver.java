@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns host names into addresses, which is all that {@code CLUSTER MEET} takes. */
+/** Resolves host names, because {@code CLUSTER MEET} accepts only IP addresses. */
 final class HostResolver {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
@@ -21,7 +21,7 @@ final class HostResolver {
     private final Vertx vertx;
     private final NameService nameService;
 
-    /** A blocking lookup. */
+    /** A blocking DNS lookup. */
     interface NameService {
         String addressOf(String host) throws UnknownHostException;
     }
@@ -36,8 +36,8 @@ final class HostResolver {
     }
 
     /**
-     * The endpoints whose names resolve in time, with addresses. The name of a vanished host must not keep the node from meeting the others, so
-     * this fails only if no name resolves.
+     * Returns the endpoints whose names resolve in time, with IP addresses as hosts. Fails only if no name resolves,
+     * because one vanished host must not keep the node from meeting the others.
      */
     Future<List<Endpoint>> resolve(List<Endpoint> endpoints) {
         List<Future<Endpoint>> lookups = endpoints.stream().map(this::resolve).toList();
@@ -56,7 +56,7 @@ final class HostResolver {
         if (ADDRESS.matcher(endpoint.host()).matches()) {
             return Future.succeededFuture(endpoint);
         }
-        // The JDK asks the system's resolver and blocks. It caches a late answer for the next attempt.
+        // The JDK blocks on the system resolver. It caches a late result for the next attempt.
         Future<String> lookup = vertx.executeBlocking(() -> nameService.addressOf(endpoint.host()), false);
         return TimeLimit.within(vertx, TIMEOUT_MILLIS, lookup)
                 .map(address -> new Endpoint(endpoint.id(), address, endpoint.port(), endpoint.busPort()))

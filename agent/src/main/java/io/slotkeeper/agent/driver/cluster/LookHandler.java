@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
 import java.util.Map;
 
-/** Looks who answers where another node should be. */
+/** Checks which server replies at another node's address. */
 final class LookHandler implements OrderHandler<Order.Look> {
     private final Visitor visitor;
 

@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Introduces the node to those it does not know at their address. Done when the introductions are sent. */
+/**
+ * Sends {@code CLUSTER MEET} for each given node that the local node does not know at the given address. Completes
+ * without waiting for the handshakes.
+ */
 final class MeetHandler implements OrderHandler<Order.Meet> {
-    /** Both ends have shaken hands by then: each begins its part within 100 ms. */
+    /** The time within which both nodes complete the handshake. Each node starts its part within 100 ms. */
     private static final long HANDSHAKES_MILLIS = 250;
 
     private final Vertx vertx;
@@ -46,8 +49,9 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
     }
 
     /**
-     * A server updates its own IP address only when it receives a {@code MEET}. Until then {@code CLUSTER SLOTS} sends clients to its old address.
-     * The peers that it has just met send none, so it meets itself. If that fails, the peers were introduced all the same.
+     * Makes the node meet itself if its own IP address is outdated. A server updates that address only when it receives
+     * a {@code MEET}, and the nodes that it has just met send none. Until then {@code CLUSTER SLOTS} sends clients to
+     * the old address. A failure here does not fail the command.
      */
     Future<Void> correctOwnAddress() {
         Optional<ClusterNodeLine> myself = node.clusterNodes()
@@ -73,11 +77,15 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                         .filter(line -> isThere(line, peer))
                         .isEmpty())
                 .toList();
-        // One that joins is alone: nothing is mixed up by whom it meets, and others wait for it.
+        // Skip the address check for a joining node: it is alone, so it cannot merge two clusters, and other nodes are
+        // waiting for it.
         return joins() ? introduce(unknown, permit) : present(unknown).compose(there -> introduce(there, permit));
     }
 
-    /** Without those whose address is another server's by now: an introduction would make two clusters one. */
+    /**
+     * Drops the nodes whose addresses now belong to other servers, because meeting such a server would merge two
+     * clusters.
+     */
     private Future<List<Endpoint>> present(List<Endpoint> peers) {
         List<Future<Presence>> found = peers.stream().map(visitor::visit).toList();
         return Future.join(found).map(all -> IntStream.range(0, peers.size())
@@ -108,7 +116,10 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
         return (joins() ? shortRejoin.run(requests) : node.run(requests)).map(Outcome::ofReplies);
     }
 
-    /** Not when a later decision has come meanwhile: the node may be a former primary by now, which is introduced to nobody. */
+    /**
+     * Repeats the requests unless a newer command has arrived. The node may be a former primary by now, which must not
+     * meet any node.
+     */
     private void repeat(List<Request> introductions, Permit permit) {
         if (permit.refusal().isEmpty() && isNewOwner()) {
             node.run(introductions);
@@ -116,8 +127,9 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
     }
 
     /**
-     * Redis takes no slots from a handshake with a stranger, so whom the node meets would refuse its keys until their next heartbeat, for up to
-     * some seconds. It tells them once more.
+     * Returns whether the node has slots but no keys yet, in which case {@code CLUSTER MEET} is repeated. Redis ignores
+     * the slots in a handshake with an unknown node, so the other nodes would reject keys of those slots until the next
+     * gossip message, up to several seconds later.
      */
     private boolean isNewOwner() {
         return node.state()
@@ -126,7 +138,9 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                 .isPresent();
     }
 
-    /** It owns nothing, and would accept no write if it did. */
+    /**
+     * Returns whether the node is joining: it is a primary without slots whose {@code cluster_state} is not {@code ok}.
+     */
     private boolean joins() {
         return node.state()
                 .view()

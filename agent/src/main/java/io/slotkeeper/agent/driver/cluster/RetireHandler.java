@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes the node out of its cluster. Data that might be the only copy stays: a primary with keys is left as it is. */
+/**
+ * Removes the node from its cluster. A primary with keys is left unchanged, because it may hold the only copy of that
+ * data.
+ */
 final class RetireHandler implements OrderHandler<Order.Retire> {
 
     private static final List<Request> ERASE = List.of(
@@ -49,9 +52,7 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
                 return refused("the node owns slots " + view.get().slots());
             }
             if (primary && view.get().keys() > 0) {
-                return refused("the node is a primary and holds " + view.get().keys()
-                        + " keys; look at them, and delete them with FLUSHALL if nobody needs them"
-                        + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
+                return refused("the node is a primary and holds " + view.get().keys() + " keys; inspect them, and delete them with FLUSHALL if they are not needed" + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
             }
             return reset();
         });
@@ -67,17 +68,17 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
     }
 
     /**
-     * A reset empties the memory only. As the primary of another shard the node would add to its old append-only file, or start from its old dump:
-     * keys would be back that were deleted long ago, and old values.
+     * Erases the node's functions and persisted data, because {@code CLUSTER RESET} clears only its memory. As the
+     * primary of another shard, the node would otherwise append to its old AOF or start from its old RDB, which would
+     * bring back deleted keys and old values.
      */
     private Future<Outcome> erase() {
         return unfenced.run(ERASE).map(replies -> {
             List<String> left = new ArrayList<>();
-            // Redis 6.2 has no functions, and refuses the command.
+            // Redis 6.2 has no functions and rejects the command.
             if (replies.get(0).isError()
                     && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
-                left.add("it keeps its functions (FUNCTION FLUSH: "
-                        + replies.get(0).error() + ")");
+                left.add("its functions were not deleted (FUNCTION FLUSH: " + replies.get(0).error() + ")");
             }
             if (replies.get(1).isError()) {
                 left.add("its AOF may still hold keys (FLUSHALL: "

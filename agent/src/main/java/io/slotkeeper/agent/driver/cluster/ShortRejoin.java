@@ -13,14 +13,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Spares a primary the pause that Redis puts before its first write. One that was in a minority, as every node without slots is, refuses
- * writes for as long as its node timeout, but for 5 s at most (Redis' {@code clusterUpdateState}). A short node timeout does little harm
- * meanwhile: the cluster is being formed and has no clients, or the node has no slots and so no say in who has failed, or it has just taken over from a primary that
- * is lost, and is one voice among the others. It is set back at once. A new primary that stands still for half a second in that time may be flagged as
- * failed for two usual node timeouts; nobody is promoted for that.
+ * Shortens the delay that Redis imposes before a primary's first write. A primary that was in a minority, as every node
+ * without slots is, rejects writes for the length of its node timeout, up to 5 s (see {@code clusterUpdateState} in
+ * Redis). This class lowers {@code cluster-node-timeout} and restores it as soon as the node accepts writes.
+ *
+ * <p>The short timeout does little harm, because one of these cases applies:
+ *
+ * <ul>
+ *   <li>The cluster is being formed and has no clients.
+ *   <li>The node has no slots, and so has no vote in failure detection.
+ *   <li>The node has just replaced a failed primary, and has only one vote among many.
+ * </ul>
+ *
+ * <p>A new primary that stalls for half a second during this time may be flagged as failed for two regular node
+ * timeouts. That flag causes no failover.
  */
 final class ShortRejoin {
-    /** The shortest pause that Redis makes. */
+    /** The shortest rejoin delay that Redis uses. */
     private static final String SHORT_MILLIS = "500";
 
     private static final long LONGEST_WAIT_NANOS = 2_500_000_000L;
@@ -30,7 +39,7 @@ final class ShortRejoin {
     private final Vertx vertx;
     private final NodeWatch node;
     private final NodeSettings settings;
-    /** The node timeout is short at this moment: it is not the one to go back to. */
+    /** Whether the node timeout is currently shortened, in which case it must not be saved as the value to restore. */
     private boolean shortened;
 
     ShortRejoin(Vertx vertx, NodeWatch node, NodeSettings settings) {
@@ -39,7 +48,10 @@ final class ShortRejoin {
         this.settings = settings;
     }
 
-    /** Runs the requests and completes with their replies; the node accepts writes soon afterwards. */
+    /**
+     * Runs the requests with a shortened node timeout and returns their replies. The node accepts writes shortly
+     * afterwards.
+     */
     Future<List<NodeReply>> run(List<Request> requests) {
         if (shortened) {
             return node.run(requests);
@@ -58,7 +70,7 @@ final class ShortRejoin {
         });
     }
 
-    /** For a node that has just become a primary, after its cluster was in a minority: it accepts writes soon. */
+    /** Shortens the delay for a node that has just become a primary after being in a minority. */
     void hasten() {
         if (!shortened) {
             run(List.of());

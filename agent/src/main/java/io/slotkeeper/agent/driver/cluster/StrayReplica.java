@@ -16,15 +16,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A replica that calls itself a primary without slots, and goes on replicating. Redis 7.2 and 8 do that when a node that they knew as a
- * primary says that it follows them. It refuses {@code CLUSTER REPLICATE} for its keys, and a takeover for its role; but a primary that hands
- * over its last slot follows the new owner, and keeps its keys. So it takes a slot and hands it over, in one transaction, of which no other
- * node hears. Gossip then tells it again who owns that slot.
+ * Repairs a replica that lists itself as a primary without slots while it keeps replicating. Redis 7.2 and 8 enter this
+ * state when a node that they knew as a primary announces that it is their replica.
+ *
+ * <p>Such a node rejects {@code CLUSTER REPLICATE} because it has keys, and rejects a takeover because of its role.
+ * However, a primary that hands over its last slot becomes a replica of the new owner and keeps its keys. The node
+ * therefore takes a slot and hands it over in one transaction, which no other node sees. Gossip then restores the
+ * slot's real owner.
  */
 final class StrayReplica {
     private static final String FOLLOWS_LAST_SLOT = "cluster-allow-replica-migration";
 
-    /** A slot that holds keys cannot be handed over, and Redis 8 does not tell which do. */
+    /**
+     * The number of slots to try. A slot that holds keys cannot be handed over, and Redis 8 does not report which slots
+     * do.
+     */
     private static final int MOST_ATTEMPTS = 32;
 
     private final WatchedNode node;
@@ -33,7 +39,7 @@ final class StrayReplica {
         this.node = node;
     }
 
-    /** Whether the node is one, as it was last read. */
+    /** Returns whether the node was in this state at the last probe. */
     boolean isStray() {
         boolean replicates = node.state()
                 .view()
@@ -47,7 +53,10 @@ final class StrayReplica {
                         .isPresent();
     }
 
-    /** Has it follow a primary that it knows. It stays as it is when every slot that is tried holds keys. */
+    /**
+     * Makes the node a replica of a primary that it knows. The node stays unchanged if every slot that is tried holds
+     * keys.
+     */
     Future<Void> follow(NodeId primary) {
         Future<Void> attempts = Future.succeededFuture();
         for (int slot : slotsToTry(primary)) {
@@ -57,7 +66,7 @@ final class StrayReplica {
         return attempts;
     }
 
-    /** Those of other shards first. */
+    /** Returns the slots to try, starting with those of other shards. */
     private int[] slotsToTry(NodeId primary) {
         SlotSet own = node.clusterNodes()
                 .flatMap(nodes -> nodes.node(primary))

@@ -21,12 +21,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
-/** Gives slots with copied keys to another node, and lets the writes go on that wait for it. */
+/** Performs the cutover: transfers ownership of the copied slots to another node and resumes the paused writes. */
 final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
-    /** About a millisecond each. */
+    /** The maximum number of polls while waiting for gossip. Each poll takes about a millisecond. */
     private static final int LONGEST_HEARSAY = 1000;
 
-    /** The source's writes wait meanwhile. Nodes introduce themselves within 100 ms. */
+    /**
+     * How long to wait for the target to get the higher epoch. The source's writes stay paused meanwhile. Nodes start a
+     * handshake within 100 ms.
+     */
     private static final long LONGEST_CONTEST_NANOS = 600_000_000;
 
     private static final long CONTEST_POLL_MILLIS = 10;
@@ -66,9 +69,11 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
     }
 
     /**
-     * Until the target's config epoch is above the node's. Others who knew the slots by the node's claim would not believe the target
-     * otherwise: they would tell it that the slots are not its own, and it would delete their keys. Two nodes that took an epoch in the
-     * same moment, one to take slots and one as a new primary, have the same one until they hear of each other.
+     * Raises the target's config epoch until it exceeds the source's. Otherwise nodes that know the source's claim
+     * would reject the target's claim and correct the target, which would then delete the keys.
+     *
+     * <p>Two nodes that take a new epoch at the same moment, one to receive slots and one as a new primary, share that
+     * epoch until they learn of each other.
      */
     private Future<Void> outrank(SlotSwitch change, NodeId target, long untilNanos) {
         return node.run(CLUSTER_INFO).compose(info -> {
@@ -78,8 +83,7 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
                     return Future.succeededFuture();
                 }
                 return System.nanoTime() - untilNanos > 0
-                        ? Future.failedFuture("the target's config epoch, " + epoch + ", has to be above the node's, "
-                                + rival + "; it will be as soon as they have heard of each other")
+                        ? Future.failedFuture("the target's config epoch, " + epoch + ", must be above the source's, " + rival + "; it will be once the two nodes have exchanged gossip")
                         : introduce(change, target)
                                 .compose(told -> vertx.timer(CONTEST_POLL_MILLIS))
                                 .compose(tick -> outrank(change, target, untilNanos));
@@ -87,7 +91,10 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
         });
     }
 
-    /** The one with the lower node id then takes a higher epoch; the target can have the next one. */
+    /**
+     * Makes the source and the target meet. The node with the lower ID then takes a higher epoch, and the target can
+     * take the next one.
+     */
     private Future<Void> introduce(SlotSwitch change, NodeId target) {
         ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
         List<Request> meetTarget =
@@ -97,7 +104,10 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
                 .mapEmpty();
     }
 
-    /** The log has given the slots to the target: if that fails in this very moment, the node has given them alone, and keeps their keys. */
+    /**
+     * Transfers the slots, which the Raft log has already assigned to the target. If the target fails at this moment,
+     * the source has given up the slots on its own, and keeps their keys.
+     */
     private Future<Outcome> handOver(SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit) {
         Future<Void> taken = change.take();
         Future<Void> given = change.isByHearsay()
@@ -107,7 +117,7 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
         return taken.compose(owner -> given.transform(ended -> resume(change, order, permit, ended)));
     }
 
-    /** Done when the node has heard that the slots are not its own any more. */
+    /** Completes when the source has learned that it no longer owns the slots. */
     private Future<Void> lost(SlotSet slots, int looks) {
         return node.refresh().compose(read -> {
             boolean owns = node.state()
@@ -119,17 +129,20 @@ final class SwitchSlotsHandler implements OrderHandler<SlotOrder.SwitchSlots> {
                 return Future.succeededFuture();
             }
             return looks == 0
-                    ? Future.failedFuture("the node has not heard that slots " + slots + " have another owner")
+                    ? Future.failedFuture("the node has not learned that slots " + slots + " have a new owner")
                     : vertx.timer(1).compose(tick -> lost(slots, looks - 1));
         });
     }
 
-    /** The target's clients go on whatever became of it; the node's only when it redirects them. */
+    /**
+     * Resumes writes: on the target regardless of the result, and on the source only if it now redirects clients to the
+     * target.
+     */
     private Future<Outcome> resume(
             SlotSwitch change, SlotOrder.SwitchSlots order, Permit permit, AsyncResult<Void> given) {
         Future<Outcome> resumed =
                 given.succeeded() ? pause.over(order.slots(), permit) : Future.failedFuture(given.cause());
-        // Of an order that is over, the target's pause ends by itself: there may be another one by now.
+        // If the command is no longer valid, let the target's pause expire, because a newer pause may be in effect.
         Future<Void> unpaused = permit.refusal().isEmpty() ? change.resume() : Future.succeededFuture();
         return unpaused.compose(open -> change.announce(others(order.target().id())))
                 .transform(told -> resumed);

@@ -13,14 +13,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The order of a takeover and of the commands that give a replica further slots. Valkey deletes the keys of all slots that it neither owns nor
- * imports in that moment, and Redis 8.4 some of them, so both get their slots before. A replica takes no marks: one of Valkey is lent those that it is
- * only to import within the transaction, at whose end it tells the others what it owns.
+ * Orders a takeover and the commands that give the replica additional slots.
+ *
+ * <p>During a takeover, Valkey deletes the keys of all slots that it neither owns nor imports, and Redis 8.4 deletes
+ * some of them. Both therefore get their slots before the takeover. A replica cannot set slots to IMPORTING, so a
+ * Valkey replica temporarily owns the slots that it will only import. That ownership ends within the transaction,
+ * before Valkey announces its slots.
  */
 final class TakeoverCommands {
     private TakeoverCommands() {}
 
-    /** A list to which more may be added; {@code slots} is empty for a node that is no replica. */
+    /**
+     * Returns the takeover and its surrounding commands as a mutable list. {@code slots} is empty if the node is not a
+     * replica.
+     */
     static List<Request> around(Request takeover, Optional<Takeover> slots, WatchedNode node) {
         List<Request> requests = new ArrayList<>();
         if (slots.isEmpty()) {
@@ -30,8 +36,8 @@ final class TakeoverCommands {
         Optional<NodeView> valkey = node.state().view().filter(NodeView::mayBeValkey);
         SlotSet lent = valkey.map(view -> lent(slots.get(), view, node.announcesAfterTransaction()))
                 .orElse(SlotSet.empty());
-        // One by one: a slot that has no owner fails its whole command, and the loan must end whatever gossip has
-        // changed.
+        // Use one command per slot: a slot without an owner fails its whole command, and the temporary ownership must
+        // end regardless of what gossip has changed.
         lent.stream().mapToObj(SlotCommands::disown).forEach(requests::add);
         requests.addAll(SlotCommands.inParts("ADDSLOTS", lent));
         requests.addAll(SlotCommands.inParts("DELSLOTS", slots.get().disowned()));
@@ -43,12 +49,18 @@ final class TakeoverCommands {
         return requests;
     }
 
-    /** The awaited ones also when it was seen to import them: their marks may have gone since. */
+    /**
+     * Returns the slots to own temporarily. Awaited slots are included even if the node was seen importing them,
+     * because their IMPORTING state may have been cleared since.
+     */
     private static SlotSet lent(Takeover slots, NodeView view, boolean unheard) {
         return unheard ? slots.awaited().union(slots.unmarked(view.looseEnds().open())) : slots.awaited();
     }
 
-    /** In a transaction the takeover's own error comes inside EXEC's array. */
+    /**
+     * Returns the first error among the replies; empty if there is none. In a transaction, the takeover's error is
+     * inside the {@code EXEC} array.
+     */
     static String error(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (reply.isError()) {

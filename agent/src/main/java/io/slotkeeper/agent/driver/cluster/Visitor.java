@@ -17,12 +17,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Finds out who answers where another node should be: all nodes take the same credentials, so one that wants them first is asked with
- * them. All on the agent's event loop.
+ * Identifies the server that replies at another node's address. If the server requires a login, the agent uses its own
+ * credentials, which all nodes accept. Runs on the agent's event loop.
  */
 final class Visitor {
     private static final int LOGIN_MILLIS = 400;
-    /** A primary whose agent is away is visited three times a second, and a handshake each time would take a fifth of a core. */
+    /**
+     * How long a connection is reused. A primary whose agent is down is probed three times per second, and a handshake
+     * for each probe would use a fifth of a core.
+     */
     private static final int KEEP_MILLIS = 3000;
 
     private final Vertx vertx;
@@ -36,12 +39,15 @@ final class Visitor {
         this.knock = new RedisPing(vertx);
     }
 
-    /** Where other nodes reach this agent's node, given the node's line about itself. */
+    /**
+     * Returns the endpoint at which other nodes reach this agent's node, given the node's own line of {@code CLUSTER
+     * NODES}.
+     */
     Endpoint ownEndpoint(ClusterNodeLine myself) {
         return new Endpoint(myself.id(), options.announced().host(), myself.port(), myself.busPort());
     }
 
-    /** Never fails. */
+    /** Identifies the server, using a new connection. Never fails. */
     Future<Presence> visit(Endpoint node) {
         return visit(node, address -> {
             SideConnection connection = new SideConnection(vertx, options, address);
@@ -49,7 +55,10 @@ final class Visitor {
         });
     }
 
-    /** For who asks again and again: another server that has just got the address may pass for somebody, for some seconds. Never fails. */
+    /**
+     * Identifies the server, reusing the connection for repeated probes. For a few seconds, another server that has
+     * just taken over the address may be reported as {@link Presence#SOMEBODY}. Never fails.
+     */
     Future<Presence> visitOften(Endpoint node) {
         return visit(node, address -> askName(connections.computeIfAbsent(address, this::keepForAWhile), node));
     }
@@ -71,7 +80,10 @@ final class Visitor {
                 .otherwise(Presence.SOMEBODY);
     }
 
-    /** Not for as long as it is used: the network may have forgotten it, and another server have the address. */
+    /**
+     * Opens a connection that expires after a fixed time even while in use, because the network may have dropped it and
+     * another server may have the address.
+     */
     private SideConnection keepForAWhile(RedisAddress address) {
         SideConnection connection = new SideConnection(vertx, options, address);
         vertx.setTimer(KEEP_MILLIS, old -> {

@@ -19,9 +19,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Takes slots and keys from a node that takes itself for a primary. The slots go first: a node without slots accepts no
- * more writes, so no key comes after the flush. A fence stays, since it holds back full copies of what is now nothing. A node that
- * others follow keeps its keys: theirs would go with them, and one of the others may be the primary that the leader means.
+ * Removes the slots and keys of a node that wrongly considers itself a primary. The slots are removed first: a node
+ * without slots accepts no writes, so no key can arrive after the flush.
+ *
+ * <p>An existing fence stays, because it blocks full syncs from the now empty node. A node that has replicas keeps its
+ * keys: the replicas would lose theirs too, and one of them may be the leader's intended primary.
  */
 final class YieldHandler implements OrderHandler<Order.Yield> {
 
@@ -41,7 +43,10 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
                         : Future.succeededFuture(slots));
     }
 
-    /** Before each step: the node may have stood still, and hold the shard's last copy by now. */
+    /**
+     * Checks the node and the command again before a step. The node may have stalled, and may hold the shard's last
+     * copy of the data by now.
+     */
     private Future<Outcome> ifStillRight(Permit permit, Supplier<Future<Outcome>> step) {
         return node.runAndRead(List.of(NodeRequests.INFO_REPLICATION)).compose(replies -> {
             if (replies.get(0).isError()) {
@@ -53,17 +58,20 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
         });
     }
 
-    /** Gossip may have made it the primary again since the order was sent, and the one that served its replica. */
+    /**
+     * Returns whether the node is a primary with replicas. Since the command was sent, gossip may have made it the
+     * primary again, with the serving node as its replica.
+     */
     private static boolean isFollowed(InfoReply replication) {
         return replication.isPrimary() && replication.hasReplicas();
     }
 
     private static Future<Outcome> refused() {
-        return Future.succeededFuture(Outcome.failed("replicas follow the node, and would lose their keys with it")
+        return Future.succeededFuture(Outcome.failed("the node has replicas, which would lose their keys too")
                 .read());
     }
 
-    /** Does something to a primary that needs it; a replica has yielded already. */
+    /** Runs a step if the node is a primary that needs it. A replica has already yielded. */
     private Future<Outcome> step(Predicate<NodeView> needed, Function<NodeView, Future<Outcome>> work) {
         Optional<NodeView> view = node.state().view();
         if (view.isEmpty()) {
@@ -85,7 +93,10 @@ final class YieldHandler implements OrderHandler<Order.Yield> {
                 .map(replies -> left(view -> view.keys() == 0, "holds keys", Outcome.ofReplies(replies)));
     }
 
-    /** What the node is afterwards counts: gossip may have made it a replica meanwhile, and its refusal harmless. */
+    /**
+     * Derives the outcome from the node's resulting state. Gossip may have made the node a replica meanwhile, in which
+     * case an error reply is harmless.
+     */
     private Outcome left(Predicate<NodeView> gone, String what, Outcome said) {
         boolean reached = node.state()
                 .view()
