@@ -12,13 +12,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells the nodes that are at neither end of a window who owns its slots now, one at a time. Primaries are told, replicas wait until they have
- * heard it, so that none of them ever claims a slot that its shard gave away. Nodes that are down hear it when they come back.
+ * Announces the new owner of a slot batch to all nodes other than the source and the target, one node at a time.
+ *
+ * <p>A primary is given the new owner with {@code CLUSTER SETSLOT}. A replica waits until it has learned the owner
+ * through gossip. As a result, no node ever claims a slot that its shard has handed over. Nodes that are down learn the
+ * owner when they come back.
  */
 final class Announcement {
     private final WindowRun<?> run;
     private final Set<NodeId> told = new HashSet<>();
-    /** The last node that was told has not believed it. */
+    /** Whether the last node that was notified did not accept the new owner. */
     private boolean unheard;
 
     Announcement(WindowRun<?> run) {
@@ -30,16 +33,16 @@ final class Announcement {
         unheard = false;
     }
 
-    /** Whether all have heard it; if not, the next order goes out as soon as it can. */
+    /** Sends the next command if one can be sent. Returns true once all nodes that are up know the new owner. */
     boolean isHeard(Shard owner) {
         MigrationPort port = run.port;
         if (run.isUnproven(owner)) {
-            // A former primary that is told has other slots than this one from then on, and cannot follow it with its
-            // keys.
+            // Wait until the owner's data is verified. Once notified, a former primary would have different slots
+            // than its successor, and could no longer become its replica without deleting its keys.
             return false;
         }
         if (unheard && !port.isChanging(owner.id())) {
-            // A replica believes its own primary as long as that one has the higher config epoch.
+            // A replica keeps its own primary as the owner while that primary has the higher config epoch.
             run.order(
                     owner.primary(),
                     owner.id(),
@@ -50,7 +53,7 @@ final class Announcement {
         }
         for (Shard other : port.state().map().shards()) {
             if (WindowRun.isLost(other) || other.state() == ShardState.FORMING) {
-                // It claims nothing, and takes no orders of this kind.
+                // A lost or forming shard claims no slots and does not accept these commands.
                 continue;
             }
             for (Node node : other.nodes().toList()) {

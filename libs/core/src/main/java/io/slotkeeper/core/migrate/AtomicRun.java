@@ -18,13 +18,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Lets two nodes move the slots of a window by themselves (state ATOMIC), and finds out who owns them in the end.
+ * Runs a server-side slot migration (batch state ATOMIC), and determines which shard owns the slots when it ends.
  *
- * <p>The source, or the target where servers take slots, is asked to begin, and then how far it is. When the target has the slots, they
- * are handed over in the log too (WINDOW_HANDED_OVER). When anything goes wrong, or an election waits for the answer, the move is ended by whoever can be asked: the
- * target, else the source. If neither can, the replicas of both say whether they have heard that the target took the slots. That none has
- * counts only when both primaries are known to be dead, or somebody aborts the operation: two that are cut off together may go on by themselves.
- * Slots that the target did not take are copied instead (WINDOW_COPYING).
+ * <p>The engine starts the migration and polls its progress. It does so on the source, or on the target for servers
+ * where the target starts migrations. Once the target owns the slots, the engine records the handover in the log
+ * (WINDOW_HANDED_OVER).
+ *
+ * <p>If a step fails, or an election needs to know the owner, the engine ends the migration on the target, or on the
+ * source if the target is unreachable. If both primaries are unreachable, it asks the replicas of both shards whether
+ * they have seen the target take the slots. A "no" from all replicas counts only if both primaries are known to be dead
+ * or the operator aborts the operation, because two primaries that are partitioned together may complete the migration
+ * on their own.
+ *
+ * <p>Slots that the target did not take are migrated by bulk transfer instead (WINDOW_COPYING).
  */
 final class AtomicRun extends WindowRun<AtomicRun.Step> {
     enum Step {
@@ -41,10 +47,10 @@ final class AtomicRun extends WindowRun<AtomicRun.Step> {
 
     private final AtomicTrials trials;
     private final long begunNanos;
-    /** Replicas that have not heard that the target owns the slots. */
+    /** The replicas that have replied that they have not seen the target take the slots. */
     private final Set<NodeId> unaware = new HashSet<>();
 
-    /** Who was asked last, until it answers. */
+    /** The node that received the latest command, until it replies. */
     private Optional<Node> asked = Optional.empty();
 
     private long questions;
@@ -73,7 +79,7 @@ final class AtomicRun extends WindowRun<AtomicRun.Step> {
         return true;
     }
 
-    /** An election does not wait for the answer of a node that gives none. */
+    /** Waits only for nodes that are up, so that an unreachable node does not delay an election. */
     @Override
     boolean isHeldUp() {
         return asked.filter(port::isUp).isPresent() || port.now().nanos() < retryAtNanos;
@@ -105,7 +111,7 @@ final class AtomicRun extends WindowRun<AtomicRun.Step> {
                 step = Step.MOVING_BY_TARGET;
             }
             MoveFigures figures = MoveFigures.of(result.figures());
-            // Once they are gone the source cannot count them.
+            // Keep the highest count: the source cannot count keys that it no longer has.
             moved = Math.max(moved, figures.moved());
             if (!result.done()) {
                 trials.failed();
@@ -143,8 +149,7 @@ final class AtomicRun extends WindowRun<AtomicRun.Step> {
         } else {
             unaware.clear();
             retrySoon(
-                    "neither primary of slots " + window().move().slots()
-                            + " answers, and no replica has heard who owns them; start one of the two, or abort the operation if both are lost");
+                    "neither the source nor the target primary of slots " + window().move().slots() + " responds, and no replica knows whether the slots have moved; start one of the two primaries, or abort the operation if both are lost");
         }
     }
 
@@ -181,8 +186,11 @@ final class AtomicRun extends WindowRun<AtomicRun.Step> {
     }
 
     /**
-     * As {@link #order}, but another question may follow before the answer, which then counts no more. The window is not copied before all
-     * have been answered, or are out of date: the source could begin to move its slots once more.
+     * Sends a command. Unlike {@link #order}, it allows a newer command before the reply arrives, and then ignores the
+     * older reply.
+     *
+     * <p>The batch does not fall back to bulk transfer until every command has been answered or has expired. Otherwise
+     * a late command could restart the server-side migration on the source.
      */
     private void ask(Node node, Shard shard, Order order, Consumer<MigrationPort.Result> then) {
         long mine = ++questions;

@@ -2,7 +2,7 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.options.MigrationOptions;
 
-/** When servers are asked to move slots by themselves: not for a while after that has failed, and longer after every time. */
+/** Decides whether to try a server-side migration. After a failure it backs off, for twice as long each time. */
 final class AtomicTrials {
     private static final long FIRST_REST_MILLIS = 10_000;
     private static final long LONGEST_REST_MILLIS = 600_000;

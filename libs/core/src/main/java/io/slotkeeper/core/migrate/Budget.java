@@ -14,39 +14,43 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Who may move keys now, and how many. A source sends one window at a time; a target takes in from a few sources, and sends
- * nothing meanwhile: a node whose writes wait for one window must not be told to go on because of another. The throttle is
- * shared by all.
+ * Limits which slot batches may move keys at the same time, and how fast.
+ *
+ * <p>A batch reserves a route from its source to its target. A source sends one batch at a time. A target receives from
+ * a few sources and sends nothing meanwhile. Otherwise one batch could end the write pause that another batch needs on
+ * the same node. All batches share one throttle.
  */
 final class Budget {
-    /** One order to move keys works for so long before it answers: a pause or an abort waits for no longer. */
+    /** How long one command moves keys before the agent replies. This bounds the wait for a pause or an abort. */
     static final long SLICE_MILLIS = 250;
-    /** What a throttled operation may make up for after a lull. */
+    /** The size of the throttle's token bucket, as a time at the configured rate. */
     private static final long BURST_MILLIS = 200;
-    /** A throttled operation saves up for so long, so that it does not send an order for every key. */
+    /** A throttled operation collects tokens for at least this long, so that it does not send one command per key. */
     private static final long SAVING_MILLIS = 40;
 
-    /** A cleanup that takes longer waits for something else than a processor. */
+    /** The longest wait for a cleanup. A cleanup that takes longer is not limited by CPU. */
     static final long CLEANUP_MILLIS = 1000;
 
     private final MigrationPort port;
     private final MigrationOptions options;
-    /** By the number of the window. */
+    /** The reserved routes, by batch number. */
     private final Map<Integer, Way> ways = new TreeMap<>();
-    /** Which window a target is taking over. */
+    /** By target, the batch that is in its cutover. */
     private final Map<NodeId, Integer> taking = new HashMap<>();
 
-    /** Which window is prepared at a target while others have the way. */
+    /** By target, the batch that is being prepared while other batches hold the routes. */
     private final Map<NodeId, Integer> queued = new HashMap<>();
-    /** The last one of each target. */
+    /** By target, the latest cleanup. */
     private final Map<NodeId, Cleanup> cleanups = new HashMap<>();
-    /** Targets without a replica that keeps up: all windows together wait for one, not each anew. */
+    /**
+     * By target shard, since when no replica has kept up. All batches share this timer, so the wait happens only once.
+     */
     private final Map<String, Long> aloneSince = new HashMap<>();
 
     private MoveSettings settings = MoveSettings.DEFAULTS;
     private double tokens;
     private long filledNanos;
-    /** A wake-up is due then: every window asks for one, and one is enough for all. */
+    /** The time of the scheduled wake-up. Every batch requests a wake-up, and one is enough for all of them. */
     private long wakeUpNanos;
 
     private record Way(NodeId source, NodeId target) {}
@@ -60,25 +64,27 @@ final class Budget {
         this.wakeUpNanos = port.now().nanos();
     }
 
-    /** Obeys the settings of an operation; one that is being aborted is not throttled, so that it ends soon. */
+    /** Applies the settings of an operation. An aborting operation is not throttled, so that it ends soon. */
     void tune(Operation operation) {
         settings = operation.state() == OperationState.ABORTING
                 ? operation.settings().withKeysPerSecond(0)
                 : operation.settings();
     }
 
-    /** A replica of a target keeps up with it. */
+    /** Records that a replica of the target shard is keeping up. */
     void accompanied(String shard) {
         aloneSince.remove(shard);
     }
 
-    /** For how long a target has had none, as far as anybody has asked. */
+    /** Returns how long no replica of the target shard has kept up. The first call starts the timer. */
     long aloneNanos(String shard) {
         long now = port.now().nanos();
         return now - aloneSince.computeIfAbsent(shard, first -> now);
     }
 
-    /** Reserves the way between two nodes for a window until {@link #leave}; false while others need it. */
+    /**
+     * Reserves the route between two nodes for a batch until {@link #leave}. Returns false if other batches block it.
+     */
     boolean enter(int window, NodeId source, NodeId target) {
         Way way = new Way(source, target);
         if (way.equals(ways.get(window))) {
@@ -100,12 +106,12 @@ final class Budget {
         return free;
     }
 
-    /** Reserves the way between two nodes whoever else uses it: for a window that was found half done. */
+    /** Reserves a route regardless of other batches. This is for a batch that is already half done. */
     void insist(int window, NodeId source, NodeId target) {
         ways.put(window, new Way(source, target));
     }
 
-    /** The window needs its way no more. */
+    /** Releases everything that the batch has reserved. */
     void leave(int window) {
         ways.remove(window);
         queued.values().remove(window);
@@ -113,22 +119,25 @@ final class Budget {
         cleanups.values().removeIf(cleanup -> cleanup.window() == window);
     }
 
-    /** Whether one window may be prepared or cleaned up while another is copied. On one host that may leave clients no processor. */
+    /**
+     * Returns whether one batch may be prepared or cleaned up while another is copied. If the source and the target
+     * share a host, such overlap may leave no CPU for clients.
+     */
     boolean mayOverlap(Shard from, Shard to) {
         return isAtFullSpeed() || !from.primary().host().equals(to.primary().host());
     }
 
-    /** Whether a window may be prepared before it has its way: one for each target. */
+    /** Lets one batch per target be prepared before it has a route. Returns whether this batch is that one. */
     boolean queue(int window, NodeId target) {
         return queued.computeIfAbsent(target, free -> window) == window;
     }
 
-    /** A window is switched, and its source deletes the copies until {@link #leave}. */
+    /** Records that a batch has completed its cutover. Its source deletes the leftover keys until {@link #leave}. */
     void beginCleanup(int window, NodeId target) {
         cleanups.put(target, new Cleanup(window, port.now().nanos()));
     }
 
-    /** Whether the next copy to a target waits for that. */
+    /** Returns whether the next copy to the target has to wait for a cleanup. */
     boolean awaitsCleanup(NodeId target) {
         Cleanup cleanup = cleanups.get(target);
         return cleanup != null && port.now().millisSince(cleanup.sinceNanos()) < CLEANUP_MILLIS;
@@ -138,7 +147,10 @@ final class Budget {
         return settings.keysPerSecond() == MoveSettings.FULL_SPEED;
     }
 
-    /** Whether a target may take the slots of a window now, until {@link #endTaking}: its writes wait for one at a time. */
+    /**
+     * Reserves the target for the cutover of a batch until {@link #endTaking}, and returns whether that succeeded. A
+     * target pauses its writes for only one batch at a time.
+     */
     boolean beginTaking(int window, NodeId target) {
         return taking.computeIfAbsent(target, free -> window) == window;
     }
@@ -147,13 +159,14 @@ final class Budget {
         taking.values().remove(window);
     }
 
-    /** Whether keys are to move no faster than the operation says. */
+    /** Returns whether the operation has a limit in keys per second. */
     boolean isThrottled() {
         return settings.isThrottled();
     }
 
     /**
-     * Bounds for one order, which must be followed by {@link #spent}; empty while the throttle allows no key.
+     * Takes tokens for one command and returns its limits, or empty if the throttle allows no keys yet. The caller must
+     * call {@link #spent} afterwards.
      *
      * @param bigKeyBytes see {@link MoveLimits}
      */
@@ -197,7 +210,7 @@ final class Budget {
         filledNanos = port.now().nanos();
     }
 
-    /** An order has ended. */
+    /** Returns the tokens that a completed command did not use. */
     void spent(MoveLimits limits, long moved) {
         tokens += Math.max(0, limits.maxKeys() - moved);
     }

@@ -16,23 +16,28 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Where the target of a window was in its history when it had all keys. Each of its primaries begins a history of its own and remembers only the
- * one before, so each is asked: else two switchovers would look like a loss, and keys would come back that clients have deleted. The
- * log keeps it for the next leader.
+ * Tracks the replication position at which the target of a slot batch had received all keys. The position is stored in
+ * the log for the next leader.
+ *
+ * <p>Each new primary of the target starts a new replication ID and remembers only the previous one, so this class
+ * carries the position over to every new primary. Otherwise two switchovers would look like data loss, and keys that
+ * clients have deleted would be restored.
  */
 final class CopyMark {
     private final MigrationPort port;
     private final long operation;
     private final int window;
     private final SlotSet slots;
-    /** Of the target at the handover; where the log does not say, when this leader first saw the window. */
+    /**
+     * The target's shard epoch at the handover. If the log lacks it, the epoch when this leader first saw the batch.
+     */
     private final long firstEpoch;
-    /** The same place in each history that holds it, the newest first. */
+    /** The same position under each replication ID that contains it, newest first. */
     private final Deque<HistoryPoint> places = new ArrayDeque<>();
 
     private long epoch;
     private int questions;
-    /** The process of the present primary, once it has said that it holds the place. */
+    /** The run ID of the current primary, once it has confirmed that its history contains the position. */
     private Optional<String> holder = Optional.empty();
 
     CopyMark(MigrationPort port, long operation, MoveWindow window, Shard target) {
@@ -49,7 +54,10 @@ final class CopyMark {
         return port.state().operations().copyEnd(operation, window);
     }
 
-    /** Whether the next leader would know as much as this one, or nothing at all. If not, the record is proposed. */
+    /**
+     * Proposes a record if the position in the log is outdated. Returns true if the log has the current position, or no
+     * position at all.
+     */
     boolean keepInLog() {
         Optional<CopyEnd> outdated =
                 recorded().filter(end -> !end.at(places.element()).equals(end));
@@ -57,7 +65,10 @@ final class CopyMark {
         return outdated.isEmpty();
     }
 
-    /** Whether the primary that the keys were copied to says that it neither imports nor owns some of the slots: it has deleted their keys. */
+    /**
+     * Returns whether the primary that received the keys neither imports nor owns some of the slots. In that case it
+     * has deleted their keys.
+     */
     boolean isGivenUpBy(Shard target) {
         if (target.epoch() != firstEpoch || recorded().isEmpty() || !port.servesAsPrimary(target.primary())) {
             return false;
@@ -72,24 +83,24 @@ final class CopyMark {
         return HistoryPoint.NOWHERE.equals(places.peek());
     }
 
-    /** Replaces all that was known. */
+    /** Replaces all known positions. */
     void set(HistoryPoint place) {
         holder = Optional.empty();
         places.clear();
         places.push(place);
     }
 
-    /** Empty when neither the log says it nor this leader has seen the copy end. */
+    /** Returns the newest position; empty if the log has none and this leader did not see the copy complete. */
     Optional<HistoryPoint> place() {
         return Optional.ofNullable(places.peek());
     }
 
-    /** An answer may still change it. */
+    /** Returns whether a pending reply may still change the position. */
     boolean isAsking() {
         return questions > 0;
     }
 
-    /** Carries the place over to the history that the target's primary writes now. */
+    /** Carries the position over to the replication ID that the target's primary uses now. */
     void follow(Shard target) {
         if (port.isChanging(target.id()) || !port.isUp(target.primary())) {
             return;
@@ -107,7 +118,7 @@ final class CopyMark {
         holder = Optional.empty();
         if (port.mayTrimAtTakeover(target.primary())
                 && !port.owned(target.primary()).containsAll(slots)) {
-            // Its history goes through the place all the same.
+            // The takeover may have deleted keys, although the node's history still contains the position.
             set(HistoryPoint.NOWHERE);
         } else if (!places.isEmpty()) {
             ask(target);
@@ -132,7 +143,8 @@ final class CopyMark {
     }
 
     /**
-     * Two primaries name no former history: one that has read its append-only file, and one that had no backlog when its first replica came.
+     * Carries the position over to a primary that reports no previous replication ID. That happens if the primary has
+     * loaded its AOF, or had no backlog when its first replica connected.
      */
     private void pass(DataReport data) {
         boolean holds = holder.equals(Optional.of(data.runId()))

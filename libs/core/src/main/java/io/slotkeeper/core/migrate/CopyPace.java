@@ -5,37 +5,46 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * How many keys of a copy may be on their way, by how long the two nodes take to answer. What an answer takes beyond the quickest one so far it
- * has waited in line, as the node's clients do; the way there and back does not count. This is congestion control by delay.
+ * Delay-based congestion control for the copy phase of a slot migration. It limits the keys in flight by the reply
+ * latency of the two nodes.
+ *
+ * <p>Latency above the lowest value seen so far counts as queueing delay, which the node's clients experience too. The
+ * network round trip therefore does not count.
  *
  * <pre>
- * one of the first keys arrives         one more, beginning with a few: they may be large
- * an answer in time                     some more, up to {@link #MOST_KEYS}
- * an answer later than is tolerated     half as many, down to {@link #FEWEST_KEYS}, and none for as long as it was too late
+ * event                          effect on the limit
+ * one of the first keys arrives  one more key; the limit starts low, because keys may be large
+ * a reply is in time             a few more keys, up to {@link #MOST_KEYS}
+ * a reply exceeds the tolerance  halved, down to {@link #FEWEST_KEYS}; the copy also backs off
+ *                                for the excess delay
  * </pre>
  *
- * So a copy never stands still, however busy the nodes are.
+ * <p>The limit never reaches zero, so the copy makes progress however busy the nodes are.
  *
- * <p>The keys go in two parts, one for each node. That keeps source, agent, target and its replica at work together, and where they are
- * <em>crowded</em> on one host it leaves clients no processor: there one small part goes at a time.
+ * <p>The keys in flight form two chunks, one for each node. That keeps the source, the agent, the target and its
+ * replica busy at the same time. If they share a host with few CPUs, clients would get no CPU, so only one small chunk
+ * is in flight there.
  *
- * <p>Reads no clock and does no I/O; belongs to one copy.
+ * <p>This class reads no clock and does no I/O. Each copy has its own instance.
  */
 public final class CopyPace {
 
-    /** More would be little faster, and keep clients waiting. */
+    /** The upper limit for keys in flight. More keys would be barely faster and would delay clients. */
     public static final int MOST_KEYS = 64;
 
     static final int FEWEST_KEYS = 16;
     static final long LONGEST_REST_NANOS = 4_000_000;
 
-    /** Each process works on so many for some 0.2 ms. Fewer cost about as much speed as they spare clients. */
+    /**
+     * The chunk size on a host with few CPUs. Each process needs about 0.2 ms for it. A smaller chunk costs about as
+     * much speed as it gains for clients.
+     */
     private static final int CROWDED_KEYS = 16;
 
-    /** About so many bytes are on their way at most. */
+    /** The approximate upper limit for bytes in flight. */
     private static final long MOST_BYTES = 512 * 1024;
 
-    /** Source, agent, target and its replica. */
+    /** The processes that take part in a copy: the source, the agent, the target and its replica. */
     private static final int PROCESSES = 4;
 
     private static final int FIRST_KEYS = 4;
@@ -48,40 +57,43 @@ public final class CopyPace {
     private int keys = MOST_KEYS;
     private OptionalLong restUntilNanos = OptionalLong.empty();
 
-    /** Who answers. */
+    /** The node that sent a reply. */
     public enum Side {
         SOURCE,
         TARGET
     }
 
     /**
-     * Gives way to nobody yet.
+     * Creates an instance that tolerates any delay until {@link #tolerate} is called.
      *
-     * @param oneHost whether source and target have the same address
-     * @param processors that the source's agent may use
+     * @param oneHost whether the source and the target have the same address
+     * @param processors the number of CPUs that the source's agent may use
      */
     public CopyPace(boolean oneHost, int processors) {
         this.crowded = oneHost && processors < PROCESSES;
     }
 
-    /** From now on the copy gives way when clients wait for longer. */
+    /** Sets the queueing delay above which the copy slows down. */
     public void tolerate(long nanos) {
         toleratedNanos = nanos;
     }
 
-    /** From now on it gives way to nobody: it has to catch up with the clients' writes, or those wait for its end. */
+    /**
+     * Stops slowing down, because the copy has to catch up with client writes or those writes are paused until it
+     * completes.
+     */
     public void hurry() {
         toleratedNanos = Long.MAX_VALUE;
         keys = MOST_KEYS;
         restUntilNanos = OptionalLong.empty();
     }
 
-    /** A key has arrived. */
+    /** Records that a key has arrived. */
     public void arrived() {
         tried = Math.min(MOST_KEYS, tried + 1);
     }
 
-    /** A node has taken so long for an answer. */
+    /** Records the latency of a reply. */
     public void answered(Side side, long tookNanos, long now) {
         long waited = tookNanos - quickestNanos.merge(side, tookNanos, Math::min);
         if (waited > toleratedNanos) {
@@ -92,15 +104,16 @@ public final class CopyPace {
         }
     }
 
-    /** How many keys may be on their way. */
+    /** Returns how many keys may be in flight. */
     public int keys() {
         return Math.min(tried, keys);
     }
 
     /**
-     * How many keys to take now; 0 until there is room for a whole part, since smaller ones cost more in calls than in keys.
+     * Returns how many keys to send now. The result is 0 until there is room for a whole chunk, because the per-call
+     * overhead dominates in smaller chunks.
      *
-     * @param usualBytes of a key with its value
+     * @param usualBytes the typical size of a key with its value
      */
     public int nextPart(long onTheirWay, double usualBytes) {
         long bytes = MOST_BYTES / MOST_KEYS * keys();
@@ -112,7 +125,7 @@ public final class CopyPace {
         return most - onTheirWay >= part ? part : 0;
     }
 
-    /** For how much longer no key is to be taken; 0 when some may. */
+    /** Returns the remaining backoff, or 0 if keys may be sent. */
     public long restNanos(long now) {
         return Math.max(0, restUntilNanos.orElse(now) - now);
     }

@@ -21,19 +21,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Copies the keys of a window while the source goes on serving them, until the target has all of them and the log can give it the slots
- * in one moment. From then on a {@link CutoverRun} carries the window.
+ * Copies the keys of a slot batch to the target while the source keeps serving them. Once the target has all keys, one
+ * log record gives it the slots, and a {@link CutoverRun} takes over the batch.
  *
  * <pre>
- * state in the journal   steps                                                      ends with the record
- * COPYING                an earlier copy stopped at the source and deleted on the   WINDOW_SWITCHED, while the source's
- *                        target, IMPORTING on the target, keys copied until few     writes wait
- *                        are left, writes paused and the rest copied
- * DISCARDING             the copy stopped at the source, deleted on the target      WINDOWS_CLOSED
+ * batch state  steps                                                     final record
+ * COPYING      1. stop any earlier copy, delete its keys on the target   WINDOW_SWITCHED, while the
+ *              2. set the slots to IMPORTING on the target               source's writes are paused
+ *              3. copy keys until few are left
+ *              4. pause writes on the source, copy the rest
+ * DISCARDING   stop the copy, delete its keys on the target              WINDOWS_CLOSED
  * </pre>
  *
- * <p>When the source turns out to own some of the slots no more the window is taken back (WINDOW_TURNED). Any other failure costs a
- * new beginning.
+ * <p>If the source no longer owns some of the slots, the batch is rolled back (WINDOW_TURNED). Any other failure
+ * restarts the copy.
  */
 final class CopyRun extends WindowRun<CopyRun.Step> {
     enum Step {
@@ -44,30 +45,35 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
         COPYING,
         FINISHING,
         COMMITTING,
-        /** The end of DISCARDING, which follows CLEARING. */
+        /** The last step of DISCARDING; it follows CLEARING. */
         SETTLED
     }
 
-    /** How long the source's writes may wait for the rest of the keys; twice as long after every time that was not enough. */
+    /**
+     * How long the source's writes may be paused for the remaining keys. The time doubles whenever it was too short.
+     */
     private static final long FINISH_MILLIS = 500;
-    /** Enough for a big key that changes all the time. */
+    /** The upper limit of that time. It is enough for a big key that changes constantly. */
     private static final long LONGEST_FINISH_MILLIS = 8_000;
 
-    /** Then for the record; long before the source's pause is over. */
+    /** The additional time for committing the record. It ends long before the source's write pause expires. */
     private static final long COMMIT_MILLIS = 1000;
 
-    /** As long as nothing but changed keys is copied, these may be too many: only writes that wait let it end then. */
+    /**
+     * How many commands in a row may copy only changed keys. If keys change that fast, only a write pause lets the copy
+     * complete.
+     */
     private static final int MOST_IDLE_SLICES = 20;
 
-    /** A replica that is restarted is back by then. */
+    /** How long to wait for a target replica that is down. A restarted replica is back within this time. */
     private static final long REPLICA_BACK_MILLIS = 10_000;
 
     private int idleSlices;
     private long finishMillis = FINISH_MILLIS;
     private long finishedNanos;
-    /** Epochs of both shards when the writes began to wait that let the copy end: an election since then may have let them go on. */
+    /** The epochs of both shards when the final write pause began. An election since then may have ended that pause. */
     private List<Long> finishedEpochs = List.of();
-    /** Where the target's history was when it had all keys. */
+    /** The target's replication position when it had received all keys. */
     private Optional<HistoryPoint> copied = Optional.empty();
 
     CopyRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
@@ -80,11 +86,11 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
             return super.follow(now);
         }
         if (ordering) {
-            // What the source still does for the copy ends first.
+            // Let the pending copy command on the source complete first.
             return this;
         }
         CutoverRun cutover = new CutoverRun(port, budget, pace, operation(), now);
-        cutover.copied(finishedEpochs, copied);
+        cutover.onCopyComplete(finishedEpochs, copied);
         return cutover;
     }
 
@@ -98,7 +104,7 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
         return step == Step.SETTLED;
     }
 
-    /** No client is sent to the target before the window is handed over. */
+    /** A copy can be rolled back, because no client is redirected to the target before the handover. */
     @Override
     public boolean isUntouched() {
         return window().state() == MoveWindow.State.COPYING && !ordering;
@@ -126,17 +132,18 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
             case COPYING -> copy(from, to, mayMove);
             case DISCARDING -> discard(from, to);
             case OPEN, HANDED_OVER, TAKING_BACK, SWITCHED, ATOMIC ->
-                throw new IllegalStateException("no copy: " + window());
+                throw new IllegalStateException("the batch is not in a copy state: " + window());
         }
     }
 
     private void copy(Shard from, Shard to, boolean mayMove) {
         if (step == Step.COMMITTING) {
-            // Even if nobody answers: the source's writes wait until the log has decided.
+            // Commit even if no node responds: the source's writes stay paused until the log has decided.
             commit(from, to);
             return;
         }
-        // Marks that name a former source go first: that one may not give its claim up while they stand.
+        // Clear IMPORTING states that name a former source first: that node may not withdraw its claim while they
+        // exist.
         boolean clearing = (step == Step.STOPPING || step == Step.CLEARING) && importsFromAnother(to);
         if (isGivenUp() || !serve(from, to) || isTakenAway(from) || (!clearing && isContested(from, to))) {
             return;
@@ -167,11 +174,14 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
         }
     }
 
-    /** A switch may be repeated until its window is closed, and would end the pause that this window needs of its source. */
+    /**
+     * Waits while the source is itself the target of a cutover, and returns whether it is. A cutover may be repeated
+     * until its batch is closed, and would end the write pause that this batch needs.
+     */
     private boolean isTakingOver(Shard from) {
         boolean taking = switchedMoves().anyMatch(other -> other.to().equals(from.id()));
         if (taking) {
-            retrySoon("shard " + from.id() + " takes other slots over first");
+            retrySoon("shard " + from.id() + " must first finish taking over other slots");
         }
         return taking;
     }
@@ -182,7 +192,10 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
                         && open.slots().intersects(window().move().slots()));
     }
 
-    /** As late as does not hold the move up: a node names each marked slot whenever it is asked for its view, or saves it. */
+    /**
+     * Returns whether to set the IMPORTING state now, and reserves the route or the queue entry for it. The state is
+     * set as late as possible, because a node lists each such slot in {@code CLUSTER NODES} and {@code nodes.conf}.
+     */
     private boolean isDueToMark(Shard from, Shard to) {
         return budget.enter(window().number(), source, target)
                 || (budget.mayOverlap(from, to) && budget.queue(window().number(), target));
@@ -203,7 +216,7 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
             if (figures.moved() > before) {
                 idleSlices = 0;
             } else if (figures.bytes() > bytesBefore) {
-                // One large value alone is no reason to have writes wait.
+                // Only changed keys were copied. Slow progress on one large value is no reason to pause writes.
                 idleSlices++;
             }
             step = figures.left() == 0 || idleSlices >= MOST_IDLE_SLICES ? Step.FINISHING : Step.COPYING;
@@ -212,10 +225,9 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
 
     private void finish(Shard from, Shard to) {
         if (awaitsReplica(to)) {
-            // The copy follows what changes meanwhile; nobody's writes wait.
+            // Keep copying changed keys meanwhile, without pausing writes.
             step = Step.COPYING;
-            trouble = "no replica of shard " + to.id() + " keeps up with "
-                    + to.primary().address() + ", so the keys are safer where they are";
+            trouble = "no replica of shard " + to.id() + " is keeping up with its primary " + to.primary().address() + ", so the keys stay on the source for now";
             retryAfter(PROBLEM_MILLIS);
             return;
         }
@@ -228,7 +240,7 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
                 copied = HistoryPoint.of(result.figures());
                 step = Step.COMMITTING;
             } else {
-                // Too many changes for the time that writes may wait: they go on, and so does the copy.
+                // Too many keys changed to copy them within the write pause. Writes resume, and the copy continues.
                 step = Step.COPYING;
                 idleSlices = 0;
                 if (finishMillis == LONGEST_FINISH_MILLIS) {
@@ -243,9 +255,7 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
         MoveProblem problem = MoveProblem.KEYS_CHANGE_TOO_FAST;
         return new MigrationFailure(
                 problem,
-                problem.say("keys in slots " + window().move().slots() + " of shard " + from.id()
-                        + " change faster than they are copied, even while writes wait for " + LONGEST_FINISH_MILLIS
-                        + " ms"));
+                problem.say("keys in slots " + window().move().slots() + " of shard " + from.id() + " change too fast: the copy could not catch up even with writes paused for " + LONGEST_FINISH_MILLIS + " ms"));
     }
 
     private static MoveLimits limits(long millis) {
@@ -276,8 +286,9 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
     }
 
     /**
-     * A replica that has just begun to follow may be promoted without the keys, and the source has deleted its own by then. One that is
-     * down may be back soon; for good it is no reason to wait.
+     * Returns whether the cutover has to wait for a replica of the target. A replica that has just started to replicate
+     * could be promoted without the keys, after the source has deleted its own. Replicas that are down are awaited only
+     * for a limited time.
      */
     private boolean awaitsReplica(Shard to) {
         if (to.replicas().isEmpty() || port.hasReplicaInTime(to.primary())) {
@@ -293,8 +304,9 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
     }
 
     /**
-     * The source's writes wait. If the record does not come soon everything begins again, through the log: nobody knows whether a
-     * record that did not come will, and writes must not go on before it cannot.
+     * Proposes the handover while the source's writes are paused. If the record is not committed in time, the copy
+     * restarts through another record. A pending handover may still be committed, so writes must not resume until the
+     * log rules that out.
      */
     private void commit(Shard from, Shard to) {
         boolean late = port.now().nanos() - finishedNanos > COMMIT_MILLIS * 1_000_000;
@@ -311,7 +323,8 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
         switch (step) {
             case STOPPING -> {
                 if (port.isChanging(from.id()) || !port.servesAsPrimary(from.primary())) {
-                    // Whoever copies still loses its connection to the target, and its right to mark anything.
+                    // An agent that is still copying loses its connection to the target, and its right to set slot
+                    // states.
                     step = Step.CLEARING;
                 } else {
                     stop(from, to);
@@ -321,23 +334,27 @@ final class CopyRun extends WindowRun<CopyRun.Step> {
                 if (isLost(to)) {
                     step = Step.SETTLED;
                 } else if (!port.isChanging(to.id())) {
-                    // What somebody has given to the target by other means, or is about to, is no copy.
-                    SlotSet copied = window().move()
+                    // Keep the keys of slots that were moved to the target outside Slotkeeper, or are being moved
+                    // there.
+                    SlotSet copiedSlots = window().move()
                             .slots()
                             .minus(port.owned(to.primary()))
                             .minus(ManualMoves.towardsTarget(port, window().move()));
-                    if (copied.isEmpty()) {
+                    if (copiedSlots.isEmpty()) {
                         step = Step.SETTLED;
                         return;
                     }
-                    purge(to, copied, source, Step.SETTLED);
+                    purge(to, copiedSlots, source, Step.SETTLED);
                 }
             }
             default -> {}
         }
     }
 
-    /** The copying has stopped even if the agent then finds that somebody moves the slots by hand. */
+    /**
+     * Stops the copy on the source. It counts as stopped even if the agent then reports a manual migration of the
+     * slots.
+     */
     private void stop(Shard from, Shard to) {
         Order order = copyOrder(to, CopyStep.STOP, limits(ORDER_MILLIS));
         order(from.primary(), from.id(), order, 2 * ORDER_MILLIS, result -> {

@@ -14,17 +14,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The second half of a {@link CopyRun}: the log has given the slots of a copied window to the target, and the nodes follow.
+ * Performs the cutover after a {@link CopyRun}. The log has already given the slots to the target, and this engine
+ * brings the nodes in line.
  *
- * <pre>
- * state in the journal   steps                                                      ends with the record
- * SWITCHED               both nodes switched by the source's agent, the others      WINDOWS_CLOSED
- *                        told, the target given what it has lost meanwhile, the
- *                        source's copies deleted
- * </pre>
+ * <p>In the batch state SWITCHED it runs these steps, and ends with the record WINDOWS_CLOSED:
  *
- * <p>When the source's agent cannot switch the slots, or the source is changing its primary, the target's agent takes them, and all
- * nodes hear it from there.
+ * <ol>
+ *   <li>The source's agent changes the owner on the source and on the target.
+ *   <li>The new owner is announced to all other nodes.
+ *   <li>Keys that the target has lost since the copy are restored from the source.
+ *   <li>The leftover keys on the source are deleted.
+ * </ol>
+ *
+ * <p>If the source's agent cannot do the cutover, or the source shard is changing its primary, the target takes the
+ * slots through its own agent. All other nodes then learn the owner from the target.
  */
 final class CutoverRun extends WindowRun<CutoverRun.Step> {
     enum Step {
@@ -34,30 +37,35 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         SETTLED
     }
 
-    /** An order to switch that got lost is repeated so soon: the source's writes wait for it. */
+    /**
+     * The timeout after which a lost cutover command is repeated. It is short because the source's writes are paused.
+     */
     private static final long SWITCH_MILLIS = 800;
 
-    /** A target that does not answer by then may not do so for long; the source's writes wait as long as this. */
+    /**
+     * How long the source's writes wait for an unresponsive target. After that, the target may stay away for a long
+     * time.
+     */
     private static final long ALONE_MILLIS = 1500;
 
-    /** Epochs of both shards when the target was last known to have all keys. */
+    /** The epochs of both shards when the target was last known to have all keys. */
     private List<Long> wholeEpochs = List.of();
 
     private final CopyMark copied;
 
     private long sinceNanos;
-    /** The source has given the slots away, and the target does not know it. */
+    /** Whether the source has handed over the slots without the target's knowledge. */
     private boolean givenAlone;
 
-    /** When this run ordered the pause that the source confirmed last. */
+    /** When this engine sent the last write pause that the source has confirmed. */
     private OptionalLong pausedNanos = OptionalLong.empty();
 
-    /** Nobody has been ordered to switch yet, by this leader or another. */
+    /** Whether no leader has sent a cutover command for this batch yet. */
     private boolean fresh;
 
     private boolean targetTold;
     private boolean switchFailed;
-    /** The target has just said which slots it owns. */
+    /** Whether the target has just reported which slots it owns. */
     private boolean asked;
 
     private boolean warned;
@@ -65,12 +73,15 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
     CutoverRun(MigrationPort port, Budget budget, Pace pace, long operation, MoveWindow window) {
         super(port, budget, pace, operation, window, Step.SWITCHING);
         this.copied = new CopyMark(port, operation, window, targetShard());
-        // The source's writes may be waiting: no other window may have them go on before the slots are given away.
+        // The source's writes may be paused. No other batch may resume them before these slots are handed over.
         insistOnWay();
     }
 
-    /** This leader has seen the copy completed: at these epochs of both shards, and with the target's history there. */
-    void copied(List<Long> epochs, Optional<HistoryPoint> history) {
+    /**
+     * Records that this leader saw the copy complete, with the epochs of both shards and the target's replication
+     * position.
+     */
+    void onCopyComplete(List<Long> epochs, Optional<HistoryPoint> history) {
         wholeEpochs = epochs;
         history.ifPresent(copied::set);
         fresh = true;
@@ -80,7 +91,10 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         return port.state().map().shard(window().move().to()).orElseThrow();
     }
 
-    /** Also while an order is under way: the target may change its primary twice in that time. */
+    /**
+     * Tracks the copy's end position even while a command is pending: the target may change its primary twice in that
+     * time.
+     */
     @Override
     public MigrationEngine follow(MoveWindow now) {
         copied.follow(targetShard());
@@ -138,7 +152,7 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
             case SWITCHING -> switchOwner(from, to);
             case ANNOUNCING -> tellOthers(to, Step.PURGING);
             case PURGING -> {
-                // What a primary lacks that is about to be replaced says nothing of its successor.
+                // Wait for elections: the keys that an outgoing primary lacks say nothing about its successor.
                 if (!port.isChanging(from.id()) && !port.isChanging(to.id()) && !isUnproven(to) && owns(to)) {
                     if (wholeEpochs.equals(epochs(from, to))) {
                         purge(from, window().move().slots(), target, Step.SETTLED);
@@ -153,7 +167,8 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
 
     private void switchOwner(Shard from, Shard to) {
         if (!fresh && !copied.isLost() && copied.isGivenUpBy(to)) {
-            // Another switch would hide that.
+            // The target has dropped the slots and their keys. Record that first, because another cutover would hide
+            // it.
             if (hasJustReported(to)) {
                 keysLost();
             }
@@ -164,7 +179,7 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         boolean sourceServes = !port.isChanging(from.id()) && port.servesAsPrimary(from.primary());
         boolean able = sourceServes && !switchFailed;
         if (sourceServes && pausesForAnother(from)) {
-            retrySoon("shard " + from.id() + " gives other slots away first");
+            retrySoon("shard " + from.id() + " must first finish handing over other slots");
         } else if (sourceServes && (port.isChanging(to.id()) || !port.servesAsPrimary(to.primary()))) {
             giveAlone(from, to, window().move().slots());
         } else if (able && !givenAlone && holdsOnlyCopies(from)) {
@@ -193,7 +208,10 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         }
     }
 
-    /** An agent that has just started does not know for which window writes wait, and lets them go on after any switch. */
+    /**
+     * Returns whether the source's writes are paused for another batch. An agent that has just started does not know
+     * which batch a pause belongs to, and resumes writes after any cutover.
+     */
     private boolean pausesForAnother(Shard from) {
         SlotSet claimed = port.owned(from.primary());
         return !claimed.intersects(window().move().slots())
@@ -201,14 +219,20 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
                         .anyMatch(other -> other.from().equals(from.id()) && claimed.intersects(other.slots()));
     }
 
-    /** Redis 8 would end if it woke up to the target's gossip with its writes paused, and no replica would take over. */
+    /**
+     * Returns whether to wait for a busy source that has no replicas. Redis 8 would crash if it read the target's
+     * gossip while its writes are paused, and no replica could take over.
+     */
     private boolean isWaitedFor(Shard from) {
         return from.replicas().isEmpty()
                 && port.isBusy(from.primary())
                 && port.now().millisSince(sinceNanos) < Order.PauseWrites.GRACE_MILLIS;
     }
 
-    /** A source that has restarted together with its agent knows of no pause any more: its writes wait anew before the target takes any. */
+    /**
+     * Assigns the slots on the target alone. The source's writes are paused again first, because a source that has
+     * restarted together with its agent has lost its pause.
+     */
     private void takeAlone(Shard from, Shard to, boolean sourceServes) {
         SlotSet slots = window().move().slots();
         if (sourceServes && port.owned(from.primary()).intersects(slots) && !isSourcePaused()) {
@@ -226,13 +250,16 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         mark(to, new SlotMark(SlotMark.Kind.NODE, slots, target), SWITCH_MILLIS, result -> targetTold = result.done());
     }
 
-    /** For longer than an order to the target is valid. */
+    /** Returns whether the source's write pause outlasts a command that is sent to the target now. */
     private boolean isSourcePaused() {
         return pausedNanos.isPresent()
                 && port.now().millisSince(pausedNanos.getAsLong()) < SlotOrder.CopySlots.PAUSE_MILLIS - SWITCH_MILLIS;
     }
 
-    /** The slots are the target's, alive or dead. Those that the source keeps must not wait for it. */
+    /**
+     * Hands over the slots on the source alone, after a short wait for the target. The slots belong to the target
+     * whether it is up or not, and writes to the source's other slots must not wait for it.
+     */
     private void giveAlone(Shard from, Shard to, SlotSet slots) {
         if (givenAlone || port.now().nanos() - sinceNanos < ALONE_MILLIS * 1_000_000) {
             awaitAnswer(to);
@@ -241,7 +268,10 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         }
     }
 
-    /** The target has lost keys, and the source would delete its own if it heard of the new owner while it claims the slots. */
+    /**
+     * Returns whether the target has lost keys while the source still claims the slots. The source would then delete
+     * the only remaining copies if it learned the new owner through gossip.
+     */
     private boolean holdsOnlyCopies(Shard from) {
         return copied.isLost()
                 && port.owned(from.primary()).intersects(window().move().slots());
@@ -252,7 +282,10 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         order(from.primary(), from.id(), order, ORDER_MILLIS, result -> givenAlone = result.done());
     }
 
-    /** Until then the copies at the source may be all there is. */
+    /**
+     * Checks that the target owns the slots, and warns if it has dropped them. Until it owns them, the source's
+     * leftover keys may be the only copies.
+     */
     private boolean owns(Shard to) {
         if (!serves(to)) {
             return false;
@@ -266,8 +299,7 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         }
         keysLost();
         String lost =
-                "shard " + to.id() + " does not own slots " + slots + " that it was given; their keys are kept at "
-                        + source.abbreviated() + " of shard " + window().move().from();
+                "shard " + to.id() + " no longer owns slots " + slots + ", which were migrated to it; their keys are kept on the source, node " + source.abbreviated() + " of shard " + window().move().from();
         if (!warned) {
             warned = true;
             port.warn(to.id(), "SLOTS_GIVEN_UP", "S" + lost.substring(1) + ".");
@@ -276,7 +308,10 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         return false;
     }
 
-    /** If not, the target is asked: its last report may be older than the switch. */
+    /**
+     * Returns whether the target has just reported its slots, and requests a report if not. Its last heartbeat may be
+     * older than the cutover.
+     */
     private boolean hasJustReported(Shard to) {
         boolean answered = asked;
         asked = false;
@@ -287,8 +322,9 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
     }
 
     /**
-     * An election, or whatever kept the nodes from changing the owner by themselves, may have cost the target keys that it had; if so it
-     * gets them from the source's copies. What it has, its clients may have written since.
+     * Restores missing keys on the target from the source's leftover keys. The target may have lost keys in an
+     * election, or in whatever prevented a normal cutover. Existing keys are not overwritten, because clients may have
+     * changed them since.
      */
     private void restore(Shard from, Shard to) {
         List<Long> epochs = epochs(from, to);
@@ -303,14 +339,20 @@ final class CutoverRun extends WindowRun<CutoverRun.Step> {
         });
     }
 
-    /** Neither the target's history nor the keys that it has by now prove any more that clients have deleted the others. */
+    /**
+     * Records that the target has lost keys. From now on, neither its replication history nor its current keys prove
+     * that a missing key was deleted by a client.
+     */
     private void keysLost() {
         wholeEpochs = List.of();
         copied.set(HistoryPoint.NOWHERE);
         copied.keepInLog();
     }
 
-    /** The slots went to other shards, without their keys. Where the source is not the one that got them its copies must go. */
+    /**
+     * Ends a batch whose slots were reassigned to other shards without their keys. The source deletes its leftover
+     * keys, except in slots that were reassigned to the source itself.
+     */
     private void closeWithoutTarget(Shard from, Shard to) {
         SlotSet copies = window().move().slots().minus(from.slots());
         if (isLost(from) || copies.isEmpty()) {

@@ -16,14 +16,21 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Predicts where an operation would pause or abort. The target's memory is checked with the plan's weights. */
+/**
+ * Predicts where an operation would pause or abort. The target's memory is checked separately, from the plan's size
+ * estimates.
+ */
 final class DryRunChecks {
     private final MigrationPort port;
     private final MoveSettings settings;
     private final boolean mayBeAtomic;
     private final Map<String, MigrationPort.Result> reports;
 
-    /** @param reports by shard: its primary's reply to {@link SlotOrder.CountKeys} without slots */
+    /**
+     * Creates the checks for one dry run.
+     *
+     * @param reports by shard, its primary's reply to {@link SlotOrder.CountKeys} without slots
+     */
     DryRunChecks(
             MigrationPort port, MoveSettings settings, boolean mayBeAtomic, Map<String, MigrationPort.Result> reports) {
         this.port = port;
@@ -32,10 +39,14 @@ final class DryRunChecks {
         this.reports = reports;
     }
 
-    /** @param held what the slots of each move hold */
+    /**
+     * Returns the predicted obstacles, without duplicates.
+     *
+     * @param held the key stats of each migration's slots
+     */
     List<MoveObstacle> obstacles(List<SlotMove> moves, List<Optional<ScanFigures>> held) {
         return IntStream.range(0, moves.size())
-                // A request that only weighs slots has no target.
+                // A request that only estimates slot sizes has no target.
                 .filter(i -> !moves.get(i).to().isEmpty())
                 .boxed()
                 .flatMap(i -> Stream.of(pauses(moves.get(i)), bigKeys(moves.get(i), held.get(i)), byHand(moves.get(i))))

@@ -5,11 +5,18 @@ import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
 /**
- * When a primary of Valkey that stays fenced has to stop importing. It may be cut off and replaced, and the slots may move meanwhile. Back again
- * it would take them with the highest config epoch, and its successor would delete their keys. Reads no clock; belongs to one agent.
+ * Decides when a Valkey primary that stays fenced must clear its IMPORTING states.
+ *
+ * <p>Such a primary may be partitioned and replaced, and the slots may be migrated meanwhile. On its return it would
+ * take them with the highest config epoch, and its successor would delete their keys.
+ *
+ * <p>This class reads no clock. Each agent has its own instance.
  */
 public final class ImportExpiry {
-    /** Longer than a lease is late on a busy machine; well below the node timeout, after which a forgotten node introduces itself. */
+    /**
+     * Longer than the delay of a lease on a busy machine, and well below {@code cluster-node-timeout}, after which a
+     * forgotten node introduces itself again.
+     */
     private static final long PATIENCE_NANOS = 3_000_000_000L;
 
     private long waitingSince;
@@ -18,7 +25,10 @@ public final class ImportExpiry {
         waitingSince = now;
     }
 
-    /** To be asked with every view of the node. While the fence stays it is due again and again: an attempt may fail. */
+    /**
+     * Returns whether the imports must be cleared now. Call it with every probe result. It returns true periodically
+     * while the node stays fenced, because an attempt may fail.
+     */
     public boolean isDue(Optional<NodeView> view, long now) {
         boolean exposed = view.filter(ImportExpiry::mayBeReplaced).isPresent();
         boolean due = exposed && now - waitingSince >= PATIENCE_NANOS;

@@ -15,9 +15,9 @@ import io.slotkeeper.core.record.OperationReplanned;
 import io.slotkeeper.core.record.ShardRemoved;
 import java.util.Optional;
 
-/** How an operation begins, is planned anew, and ends. */
+/** Starts, replans and ends operations. */
 final class Lifecycle {
-    /** Why an operation ends whose plan cannot be made any more. */
+    /** The reason code of an operation that ends because it can no longer be planned. */
     private static final String OUTDATED = "PLAN_OUTDATED";
 
     private final MigrationPort port;
@@ -26,7 +26,10 @@ final class Lifecycle {
         this.port = port;
     }
 
-    /** It was planned for what the operations before it have changed. */
+    /**
+     * Starts a queued operation. Its plan is recomputed first, because earlier operations may have changed the slot
+     * map.
+     */
     void begin(Operation queued) {
         if (port.state().hasToWait(queued.plan())) {
             return;
@@ -52,7 +55,10 @@ final class Lifecycle {
         }
     }
 
-    /** Somebody else has moved slots that wait, or removed a shard. What is open ends first. */
+    /**
+     * Replans an operation after pending slots were moved or a shard was removed by other means. Open batches complete
+     * first.
+     */
     void planAnew(Operation running) {
         if (running.journal().windows().isEmpty()) {
             try {
@@ -76,7 +82,7 @@ final class Lifecycle {
         } else if (leaving.isPresent()) {
             removeUnlessChanging(leaving.get(), code);
         } else if (state == OperationState.ABORTED) {
-            // Why it was aborted must still be there when it has ended.
+            // Keep the reason for the abort in the final status.
             change(operation, state, code, operation.status().text() + stays(operation));
         } else if (addedServes(operation)) {
             port.outcome(operation)
@@ -93,7 +99,7 @@ final class Lifecycle {
                         skipped + (skipped == 1 ? " slot was" : " slots were") + " skipped because of big keys.");
     }
 
-    /** Aborts an operation whose new nodes cannot join. Returns whether it does. */
+    /** Aborts an operation whose new nodes cannot join. Returns whether it was aborted. */
     boolean abortIfJoinFailed(Operation operation) {
         Optional<String> failure = port.joinFailure(operation)
                 .filter(why -> port.lastCopy(operation.plan().nodes()).isEmpty());
@@ -101,17 +107,19 @@ final class Lifecycle {
         return failure.isPresent();
     }
 
-    /** An abort takes back no slot that has moved, and no shard that serves. */
+    /**
+     * Describes the added shard that remains after an abort. An abort neither moves slots back nor removes a shard that
+     * is serving.
+     */
     private String stays(Operation aborted) {
         return aborted.plan()
                 .added()
                 .flatMap(added -> port.state().map().shard(added.id()))
-                .map(shard -> " Shard " + shard.id() + " stays, with "
-                        + shard.slots().size() + " slots: rebalance gives it its share, remove-shard takes it away.")
+                .map(shard -> " Shard " + shard.id() + " remains in the cluster with " + shard.slots().size() + " slots. Run `slotkeeper rebalance` to give it its share, or `slotkeeper remove-shard " + shard.id() + "` to remove it.")
                 .orElse("");
     }
 
-    /** A shard that is getting another primary leaves afterwards. */
+    /** Removes the shard. A shard with an open election is removed after that election. */
     private void removeUnlessChanging(Shard shard, String code) {
         if (port.state().election(shard.id()).isEmpty()) {
             port.propose(new ShardRemoved(shard.id(), code, port.now().epochMillis()));
@@ -129,7 +137,10 @@ final class Lifecycle {
                 port.now().epochMillis()));
     }
 
-    /** The shard that the operation removes, or that it added and that never served; while it is still there. */
+    /**
+     * Returns the shard that has yet to leave the slot map: the emptied shard of a removal, or an added shard that was
+     * still forming at the abort.
+     */
     private Optional<Shard> leaving(Operation operation) {
         boolean aborting = operation.state() == OperationState.ABORTING;
         Optional<Shard> shard = port.state().map().shard(operation.plan().shard());
@@ -140,7 +151,7 @@ final class Lifecycle {
         };
     }
 
-    /** The shard that is to be removed owns slots still. */
+    /** Returns whether the shard that the operation removes still owns slots. */
     private boolean keepsSlots(Operation operation) {
         return operation.plan().kind() == OperationKind.REMOVE_SHARD
                 && port.state().map().shard(operation.plan().shard()).isPresent();
@@ -155,9 +166,7 @@ final class Lifecycle {
                     operation,
                     OperationState.ABORTING,
                     "SLOTS_SKIPPED",
-                    "shard " + operation.plan().shard() + " stays, since " + skipped
-                            + (skipped == 1 ? " slot has" : " slots have")
-                            + " big keys that were to be left where they are; remove it with another policy for them.");
+                    "shard " + operation.plan().shard() + " was not removed, because " + skipped + (skipped == 1 ? " slot with big keys was" : " slots with big keys were") + " skipped; repeat the removal with --big-keys last.");
         }
     }
 

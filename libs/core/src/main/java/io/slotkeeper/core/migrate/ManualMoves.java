@@ -8,25 +8,28 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Slots that somebody has begun to move by hand, by the marks of their source. */
+/** Finds slots that are being migrated manually, outside Slotkeeper, from the MIGRATING states on their source. */
 final class ManualMoves {
     private ManualMoves() {}
 
-    /** Those that go from the source of a move to another shard than its target. */
+    /** Returns the slots of a migration that its source is migrating to a third shard. */
     static SlotSet elsewhere(MigrationPort port, SlotMove move) {
         return open(port, move, shard -> !shard.equals(move.to()) && !shard.equals(move.from()));
     }
 
-    /** Those that the source gives to the target key by key. */
+    /** Returns the slots of a migration that its source is migrating to the target key by key. */
     static SlotSet towardsTarget(MigrationPort port, SlotMove move) {
         return open(port, move, move.to()::equals);
     }
 
-    /** Neither primary had a mark on any slot of a move when it was last heard, and the slots had not changed their owner. */
+    /**
+     * Returns whether no key-by-key migration can have begun: in their last heartbeats, neither primary had any of the
+     * slots in the IMPORTING or MIGRATING state, and the owner had not changed.
+     */
     static boolean areRuledOut(MigrationPort port, SlotMove move) {
         Node source = primary(port, move.from());
         Node target = primary(port, move.to());
-        // A source that has died while this coordinator was away has never been heard.
+        // This coordinator has no heartbeat from a source that died while the coordinator was down.
         boolean stayed = port.owned(source).isEmpty()
                 ? port.servesAsPrimary(target) && !port.owned(target).intersects(move.slots())
                 : port.owned(source).containsAll(move.slots());
@@ -37,8 +40,9 @@ final class ManualMoves {
     }
 
     /**
-     * Whether marks that another leader has ordered would be known by now. One living agent is enough: it reads them before it answers
-     * such an order, and the source is marked only after the target.
+     * Returns whether slot states that a previous leader has set would be known by now. One live agent is enough: an
+     * agent reads the states before it replies to such a command, and the source's state is set only after the
+     * target's.
      */
     static boolean wouldShow(MigrationPort port, SlotMove move) {
         Node source = primary(port, move.from());
@@ -60,8 +64,8 @@ final class ManualMoves {
                 .intersect(move.slots());
     }
 
-    /** Why slots that go elsewhere do not move. */
-    static String reason(SlotMove move, SlotSet elsewhere) {
-        return "somebody moves slots " + elsewhere + " of shard " + move.from() + " to another shard by hand";
+    /** Returns, as a clause, why slots that are being migrated to a third shard have to wait. */
+    static String reason(SlotMove move, SlotSet slots) {
+        return "slots " + slots + " of shard " + move.from() + " are being migrated manually to another shard";
     }
 }

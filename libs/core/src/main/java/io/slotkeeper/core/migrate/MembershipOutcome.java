@@ -19,27 +19,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides how an operation ends that adds or removes nodes, and bounds its waits. Its timers start again with each leader.
+ * Decides how an operation that adds or removes nodes ends, and bounds its waits. The timers restart with each new
+ * leader.
  *
  * <pre>
- * a removed node is not emptied                        done, NODE_NOT_RETIRED: at once if it refuses, else after 30 s
- * the others do not meet, forget or agree              done, NODES_DISAGREE: after 30 s, or 65 s if nodes were added
- * a removed node is down                               done, NODE_UNREACHABLE
- * a new node is up but does not join for 65 s          aborted, NODE_NOT_JOINED
- * a new node is down, or in its full sync              waits without a limit
+ * situation                                  result
+ * a removed node is not emptied              done, NODE_NOT_RETIRED: at once if it refuses, else after 30 s
+ * other nodes fail to meet, forget or agree  done, NODES_DISAGREE: after 30 s, or 65 s if nodes were added
+ * a removed node is down                     done, NODE_UNREACHABLE
+ * a new node is up but does not join         aborted, NODE_NOT_JOINED: after 65 s
+ * a new node is down, or in its full sync    waits without a limit
  * </pre>
  */
 final class MembershipOutcome {
     private static final long REMOVAL_MILLIS = 30_000;
 
-    /** Servers refuse a node for a minute after they have forgotten it. */
+    /** The timeout for joining. Servers refuse to meet a node for a minute after they have forgotten it. */
     private static final long JOIN_MILLIS = 65_000;
 
     private final ClusterModel cluster;
     private final MigrationPort port;
     private final NodesAwaited awaited;
 
-    /** The operation and state that the fields below belong to. */
+    /** The ID of the operation that the fields below belong to. */
     private long current;
 
     private boolean running;
@@ -55,7 +57,7 @@ final class MembershipOutcome {
         this.removals = new RemovalCheck(cluster, port);
     }
 
-    /** Keeps the timers; call it before any question. */
+    /** Updates the timers. Call it before any other method. */
     void observe(Operation operation) {
         long now = cluster.now().nanos();
         if (operation.id() != current) {
@@ -78,7 +80,7 @@ final class MembershipOutcome {
         running = operation.state() == OperationState.RUNNING;
     }
 
-    /** The final status of an operation that has no slots left to move; empty while it has to wait. */
+    /** Returns the final status of an operation that has no slots left to migrate, or empty while it has to wait. */
     Optional<OperationStatus> outcome(Operation operation) {
         List<Node> removed = removed(operation);
         removals.ask(removed);
@@ -93,8 +95,7 @@ final class MembershipOutcome {
         List<String> notEmptied = removals.notEmptied(removed);
         List<String> sentences = new ArrayList<>(notEmptied);
         waiting.filter(clause -> notEmptied.isEmpty())
-                .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause
-                        + "; check the cluster bus, and that the node accepts CLUSTER MEET and CLUSTER FORGET."));
+                .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause + "; check the cluster bus, and that the node accepts CLUSTER MEET and CLUSTER FORGET."));
         sentences.addAll(removals.unreachable(removed));
         Shortfall shortfall = !notEmptied.isEmpty()
                 ? Shortfall.NODE_NOT_RETIRED
@@ -103,7 +104,7 @@ final class MembershipOutcome {
                 sentences.isEmpty() ? OperationStatus.COMPLETE : shortfall.status(String.join(" ", sentences)));
     }
 
-    /** Why the new nodes of an operation cannot join; empty as long as they may. */
+    /** Returns why the new nodes of an operation cannot join, or empty while they still may. */
     Optional<String> joinFailure(Operation operation) {
         return stuckNode(operation)
                 .filter(node -> cluster.now().millisSince(stuckSinceNanos) >= JOIN_MILLIS)
@@ -115,7 +116,7 @@ final class MembershipOutcome {
         Stream<Node> nodes =
                 switch (operation.plan().kind()) {
                     case REMOVE_REPLICA -> operation.plan().nodes().stream();
-                    // A leader that has never seen the shard checks all removed nodes.
+                    // A new leader that has never seen the shard checks all removed nodes.
                     case REMOVE_SHARD ->
                         ofRemovedShard.isEmpty()
                                 ? cluster.state().maintenance().membership().retired().stream()
@@ -125,7 +126,7 @@ final class MembershipOutcome {
                     case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT -> Stream.empty();
                 };
         return nodes.filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
-                // Another node has taken its address, so nothing is left of it.
+                // Skip a node whose address another node has taken: nothing is left of it.
                 .filter(node -> !cluster.sight(node).isSupplanted())
                 .toList();
     }
@@ -153,7 +154,10 @@ final class MembershipOutcome {
                         && !cluster.state().maintenance().membership().joining().contains(node.id()));
     }
 
-    /** A new node that has not even begun to replicate, or has met no other node, although it and its primary are up. */
+    /**
+     * Returns a new node that is up, as is its primary, but that has not started to replicate or has not met any node
+     * outside its shard.
+     */
     private Optional<Node> stuckNode(Operation operation) {
         boolean addsReplicas = operation.plan().kind() == OperationKind.ADD_REPLICA;
         return newNodes(operation).stream()

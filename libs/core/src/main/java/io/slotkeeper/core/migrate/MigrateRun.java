@@ -18,22 +18,26 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 
 /**
- * The beginning of every window, and the way of those whose target holds keys of the slots already: somebody has begun to move
- * them by hand. Such keys may be the newer ones, so they stay, and {@code MIGRATE} brings the others to them one by one.
+ * Opens every slot batch, and migrates it key by key if the target already holds keys of its slots.
+ *
+ * <p>Such keys come from a migration that was started manually. They may be newer than the source's, so they stay on
+ * the target, and {@code MIGRATE} sends the remaining keys.
  *
  * <pre>
- * state in the journal   steps                                                      ends with the record
- * OPEN                   keys of the slots counted on the target                    WINDOW_COPYING when there are none, or
- *                                                                                   WINDOW_ENTRUSTED to servers that can
- *                        IMPORTING on the target, MIGRATING on the source,
- *                        keys moved until none is left                              WINDOW_HANDED_OVER
- * HANDED_OVER            NODE on the target, then on the source, then on the others WINDOWS_CLOSED
- * TAKING_BACK            STABLE on the source, then on the target                   WINDOWS_CLOSED, or WINDOW_TURNED when
- *                                                                                   a key had come to the target
+ * batch state  steps                                         final record
+ * OPEN         count the slots' keys on the target
+ *              if there are none: choose another engine      WINDOW_COPYING (bulk transfer) or
+ *                                                            WINDOW_ENTRUSTED (server-side)
+ *              otherwise: set IMPORTING on the target and    WINDOW_HANDED_OVER
+ *              MIGRATING on the source, migrate all keys
+ * HANDED_OVER  SETSLOT NODE on the target, then on the       WINDOWS_CLOSED
+ *              source, then on all other nodes
+ * TAKING_BACK  SETSLOT STABLE on the source, then on the     WINDOWS_CLOSED, or WINDOW_TURNED
+ *              target                                        if a key has reached the target
  * </pre>
  *
- * <p>While a shard is changing its primary nothing is ordered to its nodes; the target is told that it owns the slots even
- * then, since the source's next primary waits to hear of it.
+ * <p>The nodes of a shard receive no commands while the shard is changing its primary. The target is still assigned the
+ * slots while the source shard changes, because the source's next primary waits to see the new owner.
  */
 final class MigrateRun extends WindowRun<MigrateRun.Step> {
     enum Step {
@@ -53,7 +57,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         CLOSING_SOURCE,
         CLOSING_TARGET,
         CLOSED,
-        /** The end of HANDED_OVER and TAKING_BACK. */
+        /** The last step of HANDED_OVER and TAKING_BACK. */
         SETTLED
     }
 
@@ -62,16 +66,23 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
     private final boolean inherited;
     private final long bigKeyBytes;
     private final long expectedBytes;
-    /** The target may hold keys that are nowhere else: clients were sent to it, or it was found with keys. */
+    /**
+     * Whether the target may hold the only copy of some keys: clients were redirected to it, or keys were found there.
+     */
     private boolean targetNeeded;
 
-    /** The source found a key after the handover, which a script has made without declaring it: it follows the others. */
+    /**
+     * Whether the source found a key after the handover, created by a script that did not declare it. Such keys are
+     * migrated too.
+     */
     private boolean leftovers;
 
     /**
-     * @param bigKeyBytes keys above this size are expected, 0 for none
-     * @param expectedBytes memory that the keys are likely to take, 0 when nobody knows
-     * @param inherited another leader may have opened it, and got no one knows how far
+     * Creates the engine for one batch.
+     *
+     * @param bigKeyBytes the size above which keys are big, or 0 if no big keys are expected
+     * @param expectedBytes the estimated memory use of the keys, or 0 if it is unknown
+     * @param inherited whether a previous leader may have opened the batch, so that its progress is unknown
      */
     MigrateRun(
             MigrationPort port,
@@ -118,7 +129,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         return step == Step.SETTLED;
     }
 
-    /** The source has not been told to send anybody to the target, and no key was found there. */
+    /** Returns true if the source does not redirect clients to the target yet, and no key was found on the target. */
     @Override
     public boolean isUntouched() {
         return window().state() == MoveWindow.State.OPEN && !inherited && !targetNeeded && !ordering;
@@ -145,7 +156,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
             case OPEN -> open(from, to, mayMove);
             case HANDED_OVER -> close(from, to);
             case TAKING_BACK -> takeBack(from, to);
-            case COPYING, SWITCHED, DISCARDING, ATOMIC -> throw new IllegalStateException("another way: " + window());
+            case COPYING, SWITCHED, DISCARDING, ATOMIC -> throw new IllegalStateException("the batch belongs to another engine: " + window());
         }
     }
 
@@ -170,7 +181,8 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
                 set(from, SlotMark.Kind.MIGRATING, target, Step.MOVING);
             }
             case ENTRUSTING -> {
-                // Not before its turn: until the nodes have said who owns the slots, no primary of theirs is replaced.
+                // Wait for the route first: in the ATOMIC state neither shard can fail over until the nodes have
+                // reported the owner.
                 if (!hasReplicaInTime(to)) {
                     port.propose(new WindowCopying(operation(), window().number()));
                 } else if (mayMove && budget.enter(window().number(), source, target)) {
@@ -189,7 +201,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         }
     }
 
-    /** What the source's last heartbeat said of its open slots may be older than what another leader ordered. */
+    /** Refreshes the source's state. The open slots in its last heartbeat may predate a previous leader's commands. */
     private void lookAtSource(Shard from, Shard to) {
         if (!preflight.isPassed() && !mayHaveBegun(from)) {
             preflight.checkWholeSlots(from, to, trials.mayTry() && !budget.isThrottled());
@@ -198,7 +210,10 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         }
     }
 
-    /** The source sends nobody to the target and the target holds nothing: all that it will hold are copies. */
+    /**
+     * Counts the slots' keys on the target, and chooses the engine. If the target has none and the source redirects no
+     * clients, every key that arrives later is only a copy.
+     */
     private void count(Shard from, Shard to) {
         SlotSet elsewhere = ManualMoves.elsewhere(port, window().move());
         boolean begun = targetNeeded
@@ -208,7 +223,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
             return;
         }
         if (!elsewhere.isEmpty()) {
-            // They wait until that has ended.
+            // Roll back the batch. Its slots wait until the manual migration has ended.
             port.propose(new WindowTurned(operation(), window().number(), true));
             return;
         }
@@ -236,14 +251,20 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
     }
 
     /**
-     * A copy waits for a replica that keeps up; the servers would not. And a former primary that was cut off deletes its keys when it hears
-     * that its successor owns more slots than its own were: they may be all that is left if that one has died too.
+     * Returns whether the shard has a replica that keeps up, or no replicas at all. A server-side migration requires
+     * that, because only bulk transfer waits for a replica.
+     *
+     * <p>Also, a partitioned former primary deletes its keys when it learns that its successor owns more slots than it
+     * had. Those keys may be the last copy if the successor has died too.
      */
     private boolean hasReplicaInTime(Shard shard) {
         return shard.replicas().isEmpty() || port.hasReplicaInTime(shard.primary());
     }
 
-    /** Then the slots are marked before anything else is checked: keys on the target must stay reachable. */
+    /**
+     * Returns whether a key-by-key migration may have begun. If so, the slot states are set before any other check,
+     * because the keys on the target must stay reachable.
+     */
     private boolean mayHaveBegun(Shard from) {
         return targetNeeded
                 || port.wasBegunByHand(window().move())
@@ -279,7 +300,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         }
     }
 
-    /** The source sends nobody to a node that is lost. */
+    /** Clears the MIGRATING state, so that the source does not redirect clients to a lost target. */
     private void closeWithoutTarget(Shard from) {
         if (isLost(from)) {
             step = Step.SETTLED;
@@ -291,7 +312,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
 
     private void takeBack(Shard from, Shard to) {
         if (isTaken(from)) {
-            // Marks of slots that belong to no window are closed anyway.
+            // No command is needed: a repair closes open slots that belong to no batch.
             step = Step.SETTLED;
             return;
         }
@@ -303,7 +324,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
         Step next = step == Step.CLOSING_SOURCE ? Step.CLOSING_TARGET : Step.CLOSED;
         SlotSet marked = window().move().slots();
         if (step == Step.CLOSING_SOURCE) {
-            // What somebody moves to another node by hand is none of this window's business.
+            // Leave slots alone that are being migrated manually to a third shard.
             marked = marked.minus(ManualMoves.elsewhere(port, window().move()));
         }
         if (isLost(shard) || marked.isEmpty()) {
@@ -330,7 +351,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
     private void keysFound() {
         targetNeeded = true;
         if (window().state() == MoveWindow.State.TAKING_BACK && isInVain()) {
-            // There is nowhere to bring them, and nobody to bring the others.
+            // One of the two shards is lost, so the keys cannot be migrated in either direction.
             step = Step.SETTLED;
         } else if (window().state() == MoveWindow.State.TAKING_BACK) {
             port.propose(new WindowTurned(operation(), window().number(), false));
@@ -374,7 +395,7 @@ final class MigrateRun extends WindowRun<MigrateRun.Step> {
                 failure = MigrationFailure.of(from.primary(), true, result.text());
                 retrySoon(from.primary().address() + ": " + result.text());
                 if (same && failure.isEmpty() && window().state() == MoveWindow.State.OPEN) {
-                    // A node that forgets the other one, if only for a moment, drops its marks.
+                    // Set the slot states again: a node drops them when it forgets its peer, even briefly.
                     step = Step.MARKING_TARGET;
                 }
             }

@@ -18,10 +18,10 @@ import java.util.Optional;
 interface MigrationEngine {
     MoveWindow window();
 
-    /** Whether this engine handles batches in that state. */
+    /** Returns whether this engine handles batches in the given state. */
     boolean handles(MoveWindow.State state);
 
-    /** Takes in the batch as the journal has it now. Returns the engine that continues with it. */
+    /** Updates the batch from the journal. Returns the engine that continues with it. */
     MigrationEngine follow(MoveWindow current);
 
     /** Sends the next command or proposes the next record, if one is due. Moves keys only if {@code mayMove}. */
@@ -29,38 +29,40 @@ interface MigrationEngine {
 
     boolean hasPendingCommand();
 
-    /** Whether all nodes know the outcome, so that the batch can be closed. */
+    /** Returns whether all nodes know the outcome, so that the batch can be closed. */
     default boolean isSettled() {
         return false;
     }
 
-    /** Whether a record can roll the batch back now, because no client has been redirected to the target. */
+    /** Returns whether a record can roll the batch back now, because no client has been redirected to the target. */
     default boolean isUntouched() {
         return false;
     }
 
-    /** Whether the journal allows for keys that have moved one by one, although none has. */
+    /**
+     * Returns whether no key has been migrated key by key, although the batch's state in the journal allows for that.
+     */
     default boolean isUnmarked() {
         return false;
     }
 
-    /** Whether writes of both shards are paused for the change of owner, or are about to be. */
+    /** Returns whether writes on both shards are paused for the change of owner, or are about to be. */
     default boolean isHandingOver() {
         return false;
     }
 
-    /** Whether an abort has to move the remaining keys, because some may exist only on the target. */
+    /** Returns whether an abort has to migrate the remaining keys, because some keys may exist only on the target. */
     default boolean finishesOnAbort() {
         return false;
     }
 
-    /** The number of keys that this leader has seen arrive. */
+    /** Returns the number of keys that this leader has seen arrive. */
     long moved();
 
-    /** The size of those keys in bytes. */
+    /** Returns the size of those keys in bytes. */
     long bytes();
 
-    /** What blocks the batch; empty if nothing does. */
+    /** Returns what the batch is waiting for, as a clause; empty if nothing blocks it. */
     String trouble();
 
     /** Returns and clears the last problem that a retry cannot solve. */

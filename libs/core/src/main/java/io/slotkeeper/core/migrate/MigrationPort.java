@@ -19,97 +19,120 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the migrator needs of the leader that it works for. */
+/**
+ * The interface through which the migrator reads the cluster state and acts on the cluster. The leader implements it.
+ */
 public interface MigrationPort {
-    /** The replicated state. */
+    /** Returns the replicated state. */
     ClusterState state();
 
     Moment now();
 
-    /** A node answers its agent, and is a primary. */
+    /** Returns whether the node responds to its agent and is a primary. */
     boolean servesAsPrimary(Node node);
 
-    /** Why the slots must not change their owner yet, as one clause; empty if they may. */
+    /** Returns why the slots must not change their owner yet, as one clause; empty if they may. */
     Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to);
 
-    /** A shard's primary has started from its disk, and it is not known yet whether another node holds more. */
+    /**
+     * Returns whether the shard's primary has restarted from disk, and it is not yet known whether another node has
+     * more data.
+     */
     boolean isUnproven(Shard shard);
 
-    /** Whether somebody has begun to move any of its slots by hand, also if the nodes have lost their marks since. */
+    /**
+     * Returns whether a manual migration of any of the slots has begun, even if the nodes have lost their slot states
+     * since.
+     */
     boolean wasBegunByHand(SlotMove move);
 
-    /** The slots that a node says it owns, by its newest report. */
+    /** Returns the slots that the node claims in its latest report. */
     SlotSet owned(Node node);
 
-    /** Whether a node's takeover may have deleted keys of slots that it did not own, whatever it had marked. */
+    /**
+     * Returns whether the node's takeover may have deleted the keys of slots that it did not own, even IMPORTING ones.
+     */
     boolean mayTrimAtTakeover(Node node);
 
-    /** The process of a node, by its newest report. */
+    /** Returns the run ID in the node's latest report. */
     String runId(Node node);
 
-    /** What a node's agent has told of the data of its present process. */
+    /** Returns the agent's report about the data of the node's current process. */
     Optional<DataReport> data(Node node);
 
-    /** The config epoch that a node has, by its newest report. */
+    /** Returns the config epoch in the node's latest report. */
     long configEpoch(Node node);
 
-    /** The slots that a node has marked as on their way, by its newest report. */
+    /** Returns the IMPORTING and MIGRATING slots in the node's latest report. */
     List<OpenSlotGroup> openSlots(Node node);
 
-    /** Some replica of a primary was heard within the last second or two. */
+    /** Returns whether a replica has acknowledged this primary's stream within the last second or two. */
     boolean hasReplicaInTime(Node node);
 
-    /** A node answers its agent. */
+    /** Returns whether the node responds to its agent. */
     boolean isUp(Node node);
 
-    /** A node answers its agent, and replicates from a primary whose data it has. */
+    /** Returns whether the replica responds to its agent, replicates from the primary and has its data. */
     boolean follows(Node replica, Node primary);
 
-    /** A node does not answer its agent, which has no reason to think that it hangs. */
+    /** Returns whether the node does not respond to its agent, but is not considered hung. */
     boolean isBusy(Node node);
 
-    /** A node's process has ended, by what its agent says. */
+    /** Returns whether the node's agent reports that the process is down. */
     boolean isGone(Node node);
 
-    /** Where a node takes keys in: its agent's gate, or the node itself when it has none. */
+    /**
+     * Returns the endpoint that receives migrated keys: the import gate of the node's agent, or the node itself if
+     * there is no gate.
+     */
     Endpoint importing(Node node);
 
-    /** A shard is getting another primary, or a decision about that is under way: its nodes are left alone. */
+    /**
+     * Returns whether the shard is changing its primary, or such a decision is pending. Its nodes receive no migration
+     * commands then.
+     */
     boolean isChanging(String shard);
 
-    /** The final status of an operation without open work; empty while nodes have yet to join or leave. May send commands to them. */
+    /**
+     * Returns the final status of an operation without open work, or empty while nodes have yet to join or leave. May
+     * send commands to those nodes.
+     */
     Optional<OperationStatus> outcome(Operation operation);
 
-    /** Why the new nodes of an operation cannot join, one sentence; empty as long as they may. */
+    /** Returns why the new nodes of an operation cannot join, as one sentence; empty while they still may. */
     Optional<String> joinFailure(Operation operation);
 
-    /** Why one of these nodes may not leave its shard now; empty when all may. */
+    /** Returns why one of these nodes may not leave its shard now; empty if all may. */
     Optional<String> lastCopy(List<Node> leaving);
 
-    /** Warns people of something that no record says; it stands in the history. */
+    /** Adds a warning to the history, for an event that has no record of its own. */
     void warn(String shard, String code, String text);
 
-    /** Sends an order on behalf of a shard, which need not be in the map; the result comes exactly once unless the leadership is lost before. */
-    void order(Node node, String shard, Order order, long timeoutMillis, Consumer<Result> then);
+    /**
+     * Sends a command on behalf of a shard, which need not be in the slot map. The callback runs exactly once, unless
+     * leadership is lost first.
+     */
+    void order(Node node, String shard, Order command, long timeoutMillis, Consumer<Result> then);
 
-    /** Proposes a record, unless one about the same subject is under way. */
+    /** Proposes a record, unless a record with the same subject is pending. */
     boolean propose(SlotMapRecord record);
 
-    /** Whether every coordinator of the group can read such records, as far as is known. */
+    /** Returns whether every coordinator is known to be able to read records of this type. */
     boolean isReadable(RecordType type);
 
-    /** Whether a record about a window is under way. */
+    /** Returns whether a record about the batch is pending. */
     boolean isProposing(long operation, int window);
 
-    /** The migrator wants to be attended to again after this time at the latest. */
+    /** Schedules another step of the migrator, after this delay at the latest. */
     void wakeUp(long afterMillis);
 
     /**
-     * What became of an order.
+     * The outcome of a command.
      *
-     * @param done its end is reached
-     * @param text what went wrong, empty when done
-     * @param figures what the agent reports, see {@link io.slotkeeper.core.protocol.MoveFigures}; empty when it gave no answer
+     * @param done whether the command succeeded
+     * @param text the error, or empty on success
+     * @param figures the agent's stats, see {@link io.slotkeeper.core.protocol.MoveFigures}; empty if the agent did not
+     *     reply
      */
     record Result(boolean done, String text, Map<String, Long> figures) {}
 }

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The migrator's place in the control loop. */
+/** Connects the {@link Migrator} to the control loop. */
 public final class Migrations implements MigrationPort {
     private final LoopContext context;
     private final Leases leases;
@@ -63,7 +63,7 @@ public final class Migrations implements MigrationPort {
         return migrator.bytesInOpenWindows();
     }
 
-    /** What keeps the current operation from going on; only the leader can tell. */
+    /** Returns what the current operation is waiting for. Only the leader knows this. */
     public Optional<String> trouble() {
         return migrator.trouble();
     }
@@ -189,8 +189,8 @@ public final class Migrations implements MigrationPort {
     }
 
     /**
-     * With a deadline, and only to agents that have seen this term: what a deposed leader ordered must not change the
-     * owner of a slot that has gone on since.
+     * Sends the command with a deadline, and only to an agent that has seen this term. A deposed leader's command must
+     * not change the owner of a slot that has moved on since.
      */
     @Override
     public void order(Node node, String shard, Order order, long timeoutMillis, Consumer<Result> then) {

@@ -18,26 +18,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Carries the current operation forward: opens windows, runs them, closes them, and ends the operation. Works from the
- * journal alone, so any leader can go on at any moment.
+ * Drives the current operation: opens slot batches, runs and closes them, and ends the operation. It needs only the
+ * journal, so a new leader can resume at any point.
  *
  * <pre>
- * operation   windows that are open                        slots that wait
- * running     go on                                        get windows, as the budgets allow
- * paused      go on, unless there is a problem or a        stay
- *             throttle: then untouched ones are taken back
- * aborting    untouched or copied: are taken back; others  none is left
- *             go on
+ * operation  open batches                                  pending slots
+ * running    continue                                      get batches, as the limits allow
+ * paused     continue; if the operation has a problem or   stay pending
+ *            a throttle, they roll back where possible
+ * aborting   roll back where possible, else continue       are dropped
  * </pre>
  *
- * <p>Not thread-safe: belongs to one control loop.
+ * <p>Not thread-safe: each control loop has its own instance.
  */
 public final class Migrator implements MovesUnderWay {
     private final MigrationPort port;
     private final MigrationOptions options;
     private final Lifecycle lifecycle;
     private final Map<Integer, MigrationEngine> runs = new TreeMap<>();
-    /** Runs of windows that are no more, while an order of theirs is under way. */
+    /** The engines of ended batches that still have a pending command. */
     private final List<MigrationEngine> ending = new ArrayList<>();
 
     private Budget budget;
@@ -56,7 +55,7 @@ public final class Migrator implements MovesUnderWay {
         forget();
     }
 
-    /** Of an operation that another one went on with only the journal counts. */
+    /** Drops all soft state. Another leader may have advanced the operation, so only the journal is reliable. */
     private void forget() {
         runs.clear();
         ending.clear();
@@ -68,10 +67,12 @@ public final class Migrator implements MovesUnderWay {
         current = 0;
     }
 
-    /** Time has passed, a record was applied, or an order has ended. */
+    /**
+     * Advances the current operation. Call it on each tick, after a record is applied and after a command completes.
+     */
     public void attend() {
         if (attending) {
-            // An order that cannot even be sent ends before its sender returns.
+            // Reentrant call: a command that cannot be sent completes before the sending method returns.
             again = true;
             return;
         }
@@ -126,7 +127,7 @@ public final class Migrator implements MovesUnderWay {
             case PAUSED -> {
                 opener.rest();
                 if (budget.isThrottled() || hasProblem(operation)) {
-                    // They could go on for minutes, or wait for days with copies that grow old.
+                    // Otherwise the batches could run for minutes, or wait for days while their copied keys go stale.
                     takeBackUntouched(operation);
                 }
             }
@@ -158,7 +159,10 @@ public final class Migrator implements MovesUnderWay {
         }
     }
 
-    /** A copy that begins again takes another number. What was ordered for the first one could delete the second. */
+    /**
+     * Returns whether an ended batch with some of these slots still has a pending command. A restarted copy gets a new
+     * batch number, and a command for the old batch could delete the new batch's keys.
+     */
     private boolean isStillOrdered(SlotSet slots) {
         return ending.stream().anyMatch(run -> run.window().move().slots().intersects(slots));
     }
@@ -182,7 +186,10 @@ public final class Migrator implements MovesUnderWay {
         };
     }
 
-    /** A copy that is to be aborted stops at once; keys that were moved one by one must all go on. */
+    /**
+     * Returns whether the engine may move keys. An abort stops a copy at once, but has to complete a key-by-key
+     * migration.
+     */
     private static boolean mayMove(Operation operation, MigrationEngine run) {
         return switch (operation.state()) {
             case PAUSED -> !hasProblem(operation);
@@ -199,7 +206,7 @@ public final class Migrator implements MovesUnderWay {
         boolean goesOn = operation.state() == OperationState.RUNNING
                 || (operation.state() == OperationState.PAUSED && !hasProblem(operation));
         if (!goesOn) {
-            // What is met now need not be there any more when the operation goes on.
+            // Discard these failures: they may be resolved by the time the operation resumes.
             runs.values().forEach(MigrationEngine::takeFailure);
             return;
         }
@@ -219,7 +226,7 @@ public final class Migrator implements MovesUnderWay {
     }
 
     private String way(SlotMove move) {
-        return "on the way from " + address(move.from()) + " to " + address(move.to());
+        return "while migrating from " + address(move.from()) + " to " + address(move.to());
     }
 
     private String address(String shard) {
@@ -244,7 +251,10 @@ public final class Migrator implements MovesUnderWay {
                         new WindowTurned(operation.id(), run.window().number(), true)));
     }
 
-    /** A window that another leader opened may hold big keys; those of this leader are known. */
+    /**
+     * Returns the big-key threshold if the batch may hold big keys, else 0. That is unknown for a batch that a previous
+     * leader opened.
+     */
     private long bigKeyBytes(Operation operation, MoveWindow window, boolean inherited) {
         boolean big = inherited || window.move().slots().intersects(scout.bigSlots());
         return big ? operation.settings().bigKeyBytes() : 0;
@@ -267,7 +277,7 @@ public final class Migrator implements MovesUnderWay {
                 .anyMatch(move -> move.from().equals(shard) || move.to().equals(shard));
     }
 
-    /** Keys and bytes of windows that are not finished, as far as this leader has seen them move. */
+    /** Returns the number of keys that this leader has seen migrate in batches that are still open. */
     public long movedInOpenWindows() {
         return runs.values().stream()
                 .filter(run -> run.window().isOpen())
@@ -275,7 +285,7 @@ public final class Migrator implements MovesUnderWay {
                 .sum();
     }
 
-    /** As {@link #movedInOpenWindows()}, in bytes of memory. */
+    /** Returns the memory use in bytes of the keys that {@link #movedInOpenWindows()} counts. */
     public long bytesInOpenWindows() {
         return runs.values().stream()
                 .filter(run -> run.window().isOpen())
@@ -283,7 +293,7 @@ public final class Migrator implements MovesUnderWay {
                 .sum();
     }
 
-    /** What keeps the current operation from going on, one clause; empty when nothing does. */
+    /** Returns what the current operation is waiting for, as one clause; empty if nothing blocks it. */
     public Optional<String> trouble() {
         return Stream.concat(
                         runs.values().stream().map(MigrationEngine::trouble),
@@ -302,7 +312,6 @@ public final class Migrator implements MovesUnderWay {
                                 && !port.owned(from.primary()).containsAll(move.slots()))
                         .isPresent())
                 .findFirst()
-                .map(move -> "shard " + move.from() + " does not own all of slots " + move.slots()
-                        + " any more: somebody has moved some by other means");
+                .map(move -> "shard " + move.from() + " no longer owns all of slots " + move.slots() + ": some were moved outside Slotkeeper");
     }
 }

@@ -10,19 +10,28 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what would stop a move, from what its two primaries report. Dry runs and real moves share these rules. */
+/**
+ * Finds obstacles to a slot migration in the reports of its two primaries. Dry runs and real migrations share these
+ * rules.
+ */
 final class MoveChecks {
     private static final int MOST_NAMES = 20;
 
     private MoveChecks() {}
 
-    /** Whichever way the keys move. The traits of a node are empty if its agent does not report them. */
+    /**
+     * Checks that the target has the source's search indexes. This applies to every engine. A node's traits are empty
+     * if its agent does not report them.
+     */
     static Stream<MoveObstacle> ofIndexes(
             SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
         return source.flatMap(from -> target.flatMap(to -> indexes(move, from, to))).stream();
     }
 
-    /** Why a copy must not begin: a command that is refused after the handover is committed would leave the slots unserved. */
+    /**
+     * Checks that both nodes allow the commands of a bulk transfer. A command that is refused after the handover is
+     * committed would leave the slots unserved.
+     */
     static Stream<MoveObstacle> ofCommands(
             SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
         List<String> sourceCommands = MigrationTraits.SOURCE_COMMANDS.stream()
@@ -33,18 +42,18 @@ final class MoveChecks {
                 refused(MoveProblem.TARGET_REFUSES, move.to(), target, MigrationTraits.TARGET_COMMANDS).stream());
     }
 
-    /** Whether a primary's reply says that it can move slots by itself. */
+    /** Returns whether a primary's reply says that it supports server-side migration. */
     static boolean isAtomic(MigrationPort.Result report) {
         return report.figures().getOrDefault(SlotOrder.CountKeys.ATOMIC, 0L) == 1;
     }
 
-    /** What the agents would run into while they copy keys, or delete the leftover ones. */
+    /** Returns the obstacles that the agents would hit while they copy keys or delete leftover keys. */
     static Stream<MoveObstacle> whileCopying(SlotMove move, Optional<MigrationTraits> source) {
         Optional<MoveObstacle> databases = source.filter(MigrationTraits::otherDatabases)
                 .flatMap(traits -> obstacle(
                         MoveProblem.OTHER_DATABASES,
                         move.from(),
-                        "has keys in other databases than 0, and only database 0 can be moved"));
+                        "has keys in databases other than 0, and only database 0 can be migrated"));
         Optional<MoveObstacle> cleanup =
                 refused(MoveProblem.SOURCE_REFUSES, move.from(), source, List.of(MigrationTraits.CLEANUP_COMMAND));
         return Stream.concat(databases.stream(), cleanup.stream());

@@ -16,18 +16,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that no claim can undo a migration. Slots keep their owner while any of these holds:
+ * Checks that no slot claim can undo a migration. Slots keep their owner while any of these conditions holds:
  *
  * <pre>
- * the target is deleting leftover keys of the slots        the purge would delete the migrated keys
- * the other nodes keep forgetting a primary of any shard   the target would take a higher epoch than that primary has
- * a former primary of the source has an unbounded epoch    it could win the slots back
- * a former Valkey primary may still be importing slots     see {@link #mayTakeSlots}
- * the source or the target has an epoch to pass            see {@link ClaimTable}
+ * condition                                            risk
+ * the target is deleting leftover keys of the slots    the purge would delete the migrated keys
+ * any shard's primary is on the FORGET blacklist       the target would take a higher config
+ *                                                      epoch than that primary has
+ * a former primary of the source has a config epoch    it could win the slots back
+ * that is unknown or may still rise
+ * a former Valkey primary may still import slots       see {@link #mayTakeSlots}
+ * the source or target needs a higher config epoch     see {@link ClaimTable}
  * </pre>
  */
 final class OwnerChange {
-    /** A new leader waits this long for a silent node's claim, which the previous leader may have had no time to pass. */
+    /**
+     * How long a new leader waits for the claim of a silent node. The previous leader may have had no time to exceed
+     * that claim's config epoch.
+     */
     private static final long UNKNOWN_CLAIM_MILLIS = 60_000;
 
     private final LoopContext context;
@@ -36,22 +42,22 @@ final class OwnerChange {
         this.context = context;
     }
 
-    /** Why the slots must not change their owner yet, as one clause; empty if they may. */
+    /** Returns why the slots must not change their owner yet, as one clause; empty if they may. */
     Optional<String> obstacle(SlotMove move, Shard from, Shard to) {
         if (context.outdatedCopiesAt(move.to()).intersects(move.slots())) {
             return Optional.of(
-                    "shard " + to.id() + " deletes outdated keys of the slots first, which it does not during a pause");
+                    "shard " + to.id() + " must first delete its leftover keys of these slots, which it does not do during a maintenance pause");
         }
         return context.state().map().shards().stream()
                 .filter(shard -> !shard.slots().isEmpty() || shard.id().equals(to.id()))
                 .map(Shard::primary)
                 .filter(context::isBanned)
                 .findFirst()
-                .map(primary -> "the other nodes keep forgetting " + primary.label() + " for up to a minute")
+                .map(primary -> "primary " + primary.label() + " is on the CLUSTER FORGET blacklist of the other nodes, which expires within a minute")
                 .or(() -> unboundedClaimant(context.view(from))
-                        .map(node -> awaited(node, "may claim the slots still, and could win them back")))
+                        .map(node -> awaited(node, "may still claim the slots and could win them back")))
                 .or(() -> formerImporter(move)
-                        .map(node -> awaited(node, "may have been importing slots, which Valkey would take by itself")))
+                        .map(node -> awaited(node, "may still have slots in the IMPORTING state, which Valkey would take over by itself")))
                 .or(() -> Stream.of(from, to)
                         .filter(shard -> context.claims()
                                 .epochToPass(context.view(shard))
@@ -60,7 +66,10 @@ final class OwnerChange {
                         .map(OwnerChange::contested));
     }
 
-    /** Of two claims with the same epoch, one takes the next epoch when both are back. A running claimant may meet such a claim at any moment. */
+    /**
+     * Returns a former primary whose config epoch is unknown or may still rise. If two claims have the same epoch, one
+     * of them takes the next epoch when the nodes meet. A running claimant may meet such a claim at any moment.
+     */
     private Optional<Node> unboundedClaimant(ShardView view) {
         boolean mayHaveFormer = view.shard().epoch() > 1 && context.ledMillis() < UNKNOWN_CLAIM_MILLIS;
         return view.replicas().stream()
@@ -79,14 +88,17 @@ final class OwnerChange {
     }
 
     /**
-     * A former Valkey primary with IMPORTING slots takes them, with the highest config epoch, as soon as their source gives them up. It wins its whole
-     * shard back with that epoch, and its successor deletes the keys. It is harmless while the source keeps those slots, and once it is a replica.
+     * Returns whether this node may be a former Valkey primary that would take the slots.
+     *
+     * <p>Such a node takes its IMPORTING slots, with the highest config epoch, as soon as their source gives them up.
+     * With that epoch it wins its whole shard back, and its successor deletes the keys. It is harmless while the source
+     * keeps those slots, and once it is a replica.
      *
      * <pre>
-     * a replica in the map of   blocks the migration if
-     * the target                it may be a former primary, which may have had no time to report its last imports
-     * the source                it last reported as a primary that imports any slot
-     * another shard             it last reported as a primary that imports slots of this migration
+     * listed as a replica of  blocks the migration if
+     * the target              it may be a former primary; it may have had no time to report its last imports
+     * the source              it last reported as a primary that imports any slot
+     * another shard           it last reported as a primary that imports slots of this migration
      * </pre>
      */
     private boolean mayTakeSlots(Shard shard, Node replica, SlotMove move) {
@@ -108,14 +120,15 @@ final class OwnerChange {
                         && open.slots().intersects(slots));
     }
 
-    /** Its removal would queue behind the operation. */
+    /**
+     * Describes the wait for a former primary. The text advises an abort first, because the removal would queue behind
+     * this operation.
+     */
     private static String awaited(Node former, String why) {
-        return former.label() + " " + why + ": start it and its agent. If it never comes back, abort this operation and"
-                + " take it out with `slotkeeper remove-replica " + former.agent() + "`";
+        return former.label() + " " + why + "; start the node and its agent. If the node is lost for good, abort this operation and" + " run `slotkeeper remove-replica " + former.agent() + "`";
     }
 
     private static String contested(Shard shard) {
-        return "a node that is down, or was replaced, claims slots of shard " + shard.id()
-                + " with a config epoch that its primary has yet to pass";
+        return "a node that is down or was replaced still claims slots of shard " + shard.id() + ", and the shard's primary must first take a higher config epoch than that claim";
     }
 }

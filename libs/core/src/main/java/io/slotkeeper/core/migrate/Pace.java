@@ -4,19 +4,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How fast keys leave each shard. Windows are sized by it, so that those that are open can be finished soon when the operation is
- * paused or aborted. What it knows is lost with the leader, and learnt again.
+ * Estimates how many keys per second each shard can migrate. Slot batches are sized by this rate, so that open batches
+ * complete soon after a pause or an abort. This is soft state, which a new leader measures again.
  */
 final class Pace {
-    /** Before anything has moved. */
+    /** The assumed rate before the first measurement. */
     private static final double FIRST_PER_SECOND = 20_000;
 
-    /** How much the newest order counts. */
+    /** The weight of the latest measurement in the moving average. */
     private static final double NEWEST = 0.3;
 
     private final Map<String, Double> perSecond = new HashMap<>();
 
-    /** An order to a shard's primary has moved keys. */
+    /** Records that a command on the shard's primary has migrated keys. */
     void moved(String shard, long keys, long nanos) {
         if (keys > 0 && nanos > 0) {
             double now = keys * 1e9 / nanos;
@@ -24,7 +24,7 @@ final class Pace {
         }
     }
 
-    /** How many keys are likely to leave the shard within a time. */
+    /** Returns how many keys the shard is likely to migrate in the given time. */
     long within(String shard, long millis) {
         return (long) (perSecond.getOrDefault(shard, FIRST_PER_SECOND) * millis / 1000);
     }

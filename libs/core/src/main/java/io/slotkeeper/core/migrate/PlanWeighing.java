@@ -20,9 +20,11 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Finds out what the slots of a plan hold, before anybody moves them. Belongs to one control loop. */
+/**
+ * Estimates the keys and memory in the slots of a plan, without migrating them. Each control loop has its own instance.
+ */
 public final class PlanWeighing {
-    /** Slots that take longer to weigh stay unknown: somebody waits for the answer. */
+    /** The timeout of the scan. Slots that take longer stay unknown, because the operator is waiting for the reply. */
     public static final long LASTS_MILLIS = 6000;
 
     private final MigrationPort port;
@@ -32,11 +34,11 @@ public final class PlanWeighing {
     }
 
     /**
-     * What was found out about the moves of a plan, in their order.
+     * The estimates for the migrations of a plan, in plan order.
      *
-     * @param held what the slots hold; empty where nobody said so in time
-     * @param memoryLeft bytes that the shard can take in to which they would move; empty where it has no limit, or nobody said so
-     * @param obstacles what else would stop the operation, each with a whole sentence
+     * @param held the key stats of the slots; empty if no node replied in time
+     * @param memoryLeft the free memory of the target shard in bytes; empty if it has no limit or did not reply
+     * @param obstacles anything else that would stop the operation, each with a full sentence
      */
     public record Weights(
             List<Optional<ScanFigures>> held, List<OptionalLong> memoryLeft, List<MoveObstacle> obstacles) {
@@ -48,10 +50,10 @@ public final class PlanWeighing {
     }
 
     /**
-     * Asks all shards that would give slots away, and all that would take them, at once.
+     * Queries all source and target shards in parallel.
      *
-     * @param mayBeAtomic servers that can move slots by themselves would do so
-     * @param then hears, exactly once unless the leadership is lost before, what was found out
+     * @param mayBeAtomic whether server-side migration is enabled for servers that support it
+     * @param then receives the estimates exactly once, unless leadership is lost first
      */
     public void weigh(OperationPlan plan, MoveSettings settings, boolean mayBeAtomic, Consumer<Weights> then) {
         List<SlotMove> moves = plan.moves();
@@ -86,7 +88,7 @@ public final class PlanWeighing {
         answered.run();
     }
 
-    /** Also the future primary of a shard that the plan adds. */
+    /** Queries the primary of a shard, or the future primary of a shard that the plan adds. */
     private void askPrimary(OperationPlan plan, String id, Consumer<MigrationPort.Result> then) {
         port.state()
                 .map()
@@ -97,10 +99,10 @@ public final class PlanWeighing {
                 .ifPresentOrElse(
                         primary ->
                                 port.order(primary, id, new SlotOrder.CountKeys(SlotSet.empty()), LASTS_MILLIS, then),
-                        () -> then.accept(new MigrationPort.Result(false, "it has no primary that answers", Map.of())));
+                        () -> then.accept(new MigrationPort.Result(false, "it has no primary that responds", Map.of())));
     }
 
-    /** What a node said that counted keys. */
+    /** Returns the free memory in a node's reply to {@link SlotOrder.CountKeys}. */
     static OptionalLong memoryLeft(MigrationPort.Result counted) {
         Long left = counted.figures().get(SlotOrder.CountKeys.MEMORY_LEFT);
         return left == null ? OptionalLong.empty() : OptionalLong.of(left);
@@ -123,7 +125,10 @@ public final class PlanWeighing {
                         then.accept(result.done() ? Optional.of(ScanFigures.of(result.figures())) : Optional.empty()));
     }
 
-    /** Who is asked about a shard's keys: a replica that has them all when there is one, so that clients do not wait for it. */
+    /**
+     * Returns the node on which to scan a shard's keys. A synced replica is preferred, so that the scan does not delay
+     * clients.
+     */
     static Optional<Node> idlest(MigrationPort port, Shard shard) {
         return shard.replicas().stream()
                 .filter(replica -> port.follows(replica, shard.primary()))

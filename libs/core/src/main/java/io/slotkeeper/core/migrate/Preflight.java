@@ -16,7 +16,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Applies {@link MoveChecks} before the keys of a window move, in whichever way. A failed check pauses the operation. */
+/**
+ * Applies {@link MoveChecks} before any engine migrates the keys of a slot batch. A failed check pauses the operation.
+ */
 final class Preflight {
     /** Some search modules send index definitions to a node shortly after it has joined. */
     private static final long GRACE_MILLIS = 2000;
@@ -31,7 +33,10 @@ final class Preflight {
         this.run = run;
     }
 
-    /** Whether the window may go on. An abort has to finish what is open, so it is not checked. */
+    /**
+     * Returns whether the batch may proceed. An aborting operation skips the checks, because it has to complete its
+     * open batches.
+     */
     boolean isPassed() {
         return passed
                 || run.port
@@ -46,7 +51,7 @@ final class Preflight {
         passed = false;
     }
 
-    /** Asks both primaries before a window is copied, or left to servers that can move it. */
+    /** Queries both primaries before a bulk transfer or a server-side migration. */
     void checkWholeSlots(Shard from, Shard to, boolean mayBeAtomic) {
         check(
                 from,
@@ -54,20 +59,22 @@ final class Preflight {
                 (source, target) -> !(mayBeAtomic && MoveChecks.isAtomic(source) && MoveChecks.isAtomic(target)));
     }
 
-    /** Asks both primaries before keys move one by one. */
+    /** Queries both primaries before a key-by-key migration. */
     void checkKeyByKey(Shard from, Shard to) {
         check(from, to, (source, target) -> false);
     }
 
-    /** Returns whether the target has room for the batch. Without it the target would evict keys or reject writes. */
+    /**
+     * Returns whether the target has enough free memory for the batch. Without it, the target would evict keys or
+     * reject writes.
+     */
     boolean checkMemory(MigrationPort.Result counted, Shard to, long expectedBytes) {
         OptionalLong left = PlanWeighing.memoryLeft(counted);
         if (left.isEmpty() || left.getAsLong() >= expectedBytes) {
             return true;
         }
         MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
-        String text = "the next " + run.window().move().slots().size() + " slots take about " + expectedBytes
-                + " bytes, and shard " + to.id() + " has room for " + left.getAsLong();
+        String text = "the next " + run.window().move().slots().size() + " slots need about " + expectedBytes + " bytes, but shard " + to.id() + " has only " + left.getAsLong() + " bytes free";
         run.failure = Optional.of(new MigrationFailure(problem, problem.say(text)));
         run.retryAfter(WindowRun.PROBLEM_MILLIS);
         return false;

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Confirms that the nodes which one operation has removed are empty. Heartbeats do not show what is left in a node's files, so the
- * repeatable {@link Order.Retire} is sent once more and its reply decides. A new leader does the same.
+ * Confirms that the nodes which an operation has removed are empty. Heartbeats do not show what is left in a node's
+ * files, so this check repeats the idempotent {@link Order.Retire} command and relies on its reply. A new leader
+ * repeats the check.
  */
 final class RemovalCheck {
     private static final long TIMEOUT_MILLIS = 5000;
@@ -23,7 +24,7 @@ final class RemovalCheck {
     private final ClusterModel cluster;
     private final MigrationPort port;
 
-    /** Final replies: empty for a clean node, else what is left. */
+    /** The final reply of each node: empty for a clean node, otherwise what is left on it. */
     private final Map<NodeId, String> verdicts = new HashMap<>();
 
     private final Map<NodeId, String> lastFailures = new HashMap<>();
@@ -34,12 +35,12 @@ final class RemovalCheck {
         this.port = port;
     }
 
-    /** Asks those that are due. */
+    /** Sends the command to each removed node that is due. */
     void ask(List<Node> removed) {
         for (Node node : removed) {
             NodeSight sight = cluster.sight(node);
             if (sight.isUnusable()) {
-                // It runs, but gets no commands: a node with keys outside any cluster, or one that rejects its agent.
+                // The node runs but gets no commands: it has keys and is in no cluster, or it rejects its agent.
                 verdicts.putIfAbsent(
                         node.id(), sight.report().orElseThrow().problem().text());
             } else if (sight.isUp() && isPending(node)) {
@@ -50,12 +51,12 @@ final class RemovalCheck {
 
     boolean isPending(Node node) {
         NodeSight sight = cluster.sight(node);
-        // A new leader has yet to learn whether the node is up.
+        // A new leader may not know yet whether the node is up.
         return !verdicts.containsKey(node.id()) && (sight.isUp() || sight.isUnheard());
     }
 
     private void ask(Node node) {
-        // A node that has yet to be reset gets the regular command first.
+        // Give the regular command time to reset the node first.
         long now = cluster.now().nanos();
         long due = dueNanos.computeIfAbsent(node.id(), id -> cluster.now().nanosAfter(RETRY_MILLIS));
         boolean first = !lastFailures.containsKey(node.id());
@@ -76,31 +77,32 @@ final class RemovalCheck {
         });
     }
 
-    /** The refusal names the number of keys. It changes while the server is still deleting those of migrated slots. */
+    /**
+     * Returns whether the node has refused twice with the same text. The text contains the key count, which changes
+     * while the server is still deleting the keys of migrated slots.
+     */
     private boolean keepsItsKeys(Node node, String refusal) {
         return RetiredNodes.keepsItsKeys(cluster.sight(node)) && refusal.equals(lastFailures.get(node.id()));
     }
 
-    /** Whether a node has finally refused; the cluster may then never settle around it. */
+    /** Returns whether the node's refusal is final. The other nodes may then never reach agreement. */
     boolean hasFailed(Node node) {
         return !verdicts.getOrDefault(node.id(), "").isEmpty();
     }
 
-    /** One sentence for each running node that is not known to be empty. */
+    /** Returns one sentence for each running node that is not known to be empty. */
     List<String> notEmptied(List<Node> removed) {
         return removed.stream()
                 .filter(node -> hasFailed(node) || isPending(node))
-                .map(node -> node.label() + " has left its shard but was not emptied: "
-                        + verdicts.getOrDefault(node.id(), lastFailures.getOrDefault(node.id(), "it was not asked"))
-                        + ".")
+                .map(node -> node.label() + " has left its shard but was not emptied: " + verdicts.getOrDefault(node.id(), lastFailures.getOrDefault(node.id(), "the command was not sent yet")) + ".")
                 .toList();
     }
 
-    /** One sentence for each node that could not be asked. */
+    /** Returns one sentence for each unreachable node. */
     List<String> unreachable(List<Node> removed) {
         return removed.stream()
                 .filter(node -> !verdicts.containsKey(node.id()) && !isPending(node))
-                .map(node -> node.label() + " is unreachable and keeps its data until it is back with its agent.")
+                .map(node -> node.label() + " is unreachable and keeps its data until the node and its agent are back.")
                 .toList();
     }
 }

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Looks at slots before they are opened: for big keys, and for how many keys there are. A replica of the source is asked when
- * one answers, so that the source has no work with it. What it knows is lost with the leader, and found out again.
+ * Scans slots before they are migrated, to count their keys and to find big keys. The scan runs on a replica of the
+ * source if one is available, to keep the load off the primary. This is soft state, so a new leader scans again.
  */
 final class Scout {
     private static final long ORDER_MILLIS = 8000;
-    /** What fails costs no more than that, and clients' writes wait for some milliseconds once in this time. */
+    /**
+     * The intended duration of a slot batch. A failed batch wastes at most this time, and writes pause for a few
+     * milliseconds once per batch.
+     */
     private static final long WINDOW_MILLIS = 1500;
 
     private static final long RETRY_MILLIS = 200;
@@ -34,16 +37,16 @@ final class Scout {
     private final Map<String, Found> found = new HashMap<>();
     private SlotSet big = SlotSet.empty();
     private long biggestBytes;
-    /** Slots that are looked at together: fewer when their keys were too many for the time. */
+    /** How many slots one command scans. The number shrinks when a scan times out. */
     private int atOnce;
 
     private String trouble = "";
 
     /**
-     * Slots of one pair of shards that were looked at, or are being looked at.
+     * A running or completed scan for one pair of shards.
      *
-     * @param keysPerSlot on average
-     * @param bytesPerSlot on average
+     * @param keysPerSlot the average number of keys in a slot
+     * @param bytesPerSlot the average memory use of a slot
      */
     private record Found(SlotSet slots, boolean ended, double keysPerSlot, double bytesPerSlot, long retryAtNanos) {}
 
@@ -54,25 +57,25 @@ final class Scout {
         this.atOnce = options.windowSlots();
     }
 
-    /** Slots that were found to hold big keys. */
+    /** Returns the slots in which big keys were found. */
     SlotSet bigSlots() {
         return big;
     }
 
-    /** Size of the largest key that was found. */
+    /** Returns the size of the largest key found. */
     long biggestBytes() {
         return biggestBytes;
     }
 
-    /** What keeps it from looking at slots; empty when nothing does. */
+    /** Returns what blocks the scan, as a clause; empty if nothing does. */
     String trouble() {
         return trouble;
     }
 
-    /** About how much memory the keys of a window need that was just opened; 0 when nobody knows. */
+    /** Estimates the memory that the keys of a newly opened batch need; 0 if unknown. */
     long bytesOf(SlotMove window) {
         if (window.slots().intersects(big)) {
-            // The buffer that it came through is still there when the key is.
+            // The target holds the receive buffer and the restored key at the same time.
             return 2 * biggestBytes;
         }
         Found known = found.get(pair(window));
@@ -83,7 +86,10 @@ final class Scout {
         return move.from() + " " + move.to();
     }
 
-    /** Slots of a move that may be opened next; empty while they are still being looked at. */
+    /**
+     * Returns the slots of a migration that can be opened next, or an empty set while the scan is running. Starts a
+     * scan if needed.
+     */
     SlotSet next(SlotMove waiting, MoveSettings settings) {
         SlotSet left = waiting.slots().minus(big);
         String pair = pair(waiting);
@@ -107,7 +113,7 @@ final class Scout {
         Shard source = port.state().map().shard(move.from()).orElseThrow();
         Optional<Node> node = PlanWeighing.idlest(port, source);
         found.put(pair, new Found(slots, false, 0, 0, 0));
-        trouble = node.isEmpty() ? "no node of shard " + source.id() + " answers" : "";
+        trouble = node.isEmpty() ? "no node of shard " + source.id() + " responds" : "";
         if (node.isEmpty() || port.isChanging(source.id())) {
             retry(pair, slots);
             return;

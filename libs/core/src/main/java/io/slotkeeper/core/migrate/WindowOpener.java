@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Opens windows for the slots that wait. */
+/** Opens slot batches for the pending slots of an operation. */
 final class WindowOpener {
     private static final long PATIENCE_MILLIS = 30_000;
 
@@ -28,7 +28,7 @@ final class WindowOpener {
     private final Lifecycle lifecycle;
     private final Set<String> warned = new HashSet<>();
     private String trouble = "";
-    /** When there was last anything to do but to wait for somebody who moves slots by hand. */
+    /** When the operation last had any work other than waiting for a manual migration. */
     private long heldUpNanos;
 
     WindowOpener(MigrationPort port, MigrationOptions options, Scout scout, Lifecycle lifecycle) {
@@ -39,12 +39,12 @@ final class WindowOpener {
         this.heldUpNanos = port.now().nanos();
     }
 
-    /** What keeps slots from being opened; empty when nothing does. */
+    /** Returns what keeps batches from being opened, as a clause; empty if nothing does. */
     String trouble() {
         return trouble;
     }
 
-    /** As many as the budgets allow. */
+    /** Opens as many batches as the limits allow. */
     void openMore(Operation operation) {
         int next = operation.journal().nextWindow();
         if (port.isProposing(operation.id(), next)) {
@@ -74,20 +74,21 @@ final class WindowOpener {
         }
     }
 
-    /** The shard takes writes all the same, and so it takes keys; but they were safer where they were. */
+    /**
+     * Warns once about a target without a replica that keeps up. Such a shard accepts writes, so it also accepts
+     * migrated keys, but they have less redundancy there.
+     */
     private void warnOfLonelyTarget(String shard) {
         Shard target = port.state().map().shard(shard).orElseThrow();
         if (!target.replicas().isEmpty() && !port.hasReplicaInTime(target.primary()) && warned.add(shard)) {
             port.warn(
                     shard,
                     "TARGET_WITHOUT_REPLICA",
-                    "Slots move to shard " + shard
-                            + " while none of its replicas keeps up: until one does, their keys are at "
-                            + target.primary().address() + " only.");
+                    "Slots are being migrated to shard " + shard + ", but none of its replicas is keeping up. Until one catches up, migrated keys exist only on " + target.primary().address() + ".");
         }
     }
 
-    /** Time in which nothing is opened does not count for anybody's patience. */
+    /** Resets the wait state, so that time in which the operation is not running does not count towards the timeout. */
     void rest() {
         trouble = "";
         heldUpNanos = port.now().nanos();
@@ -98,21 +99,27 @@ final class WindowOpener {
                 port.state().map().shard(shard).orElseThrow().primary());
     }
 
-    /** Else somebody has moved a slot by other means; the slot map will follow. */
+    /**
+     * Returns whether the shard's primary owns the slots. If not, they were moved outside Slotkeeper, and the slot map
+     * will follow.
+     */
     private boolean isHeld(SlotSet slots, String shard) {
         Node holder = port.state().map().shard(shard).orElseThrow().primary();
         return !slots.isEmpty() && port.owned(holder).containsAll(slots);
     }
 
-    /** A shard that is still being formed may never serve, and nobody could take back what was begun with it. */
+    /**
+     * Returns whether the shard can receive slots. A forming shard may never serve, and a migration to it could then
+     * not be rolled back.
+     */
     private boolean canTake(String shard) {
         ShardState state = port.state().map().shard(shard).orElseThrow().state();
         return state != ShardState.FORMING && state != ShardState.LOST;
     }
 
     /**
-     * Slots that somebody has begun to move by hand to another shard are left to them. When they do not go on the operation ends:
-     * only then can what they have begun be finished.
+     * Handles slots that are being migrated manually to a third shard. The operation leaves them alone, and aborts if
+     * only such slots remain for too long. The manual migration can be completed only after the operation has ended.
      */
     private void considerHandMadeMoves(Operation operation) {
         List<SlotMove> waiting = operation.journal().waiting();
@@ -139,10 +146,10 @@ final class WindowOpener {
                 .flatMap(move -> Stream.of(move.from(), move.to()))
                 .filter(shard -> !answers(shard))
                 .findFirst()
-                .map(shard -> "shard " + shard + " has no primary that can be used");
+                .map(shard -> "shard " + shard + " has no available primary");
     }
 
-    /** Slots with big keys come last, one at a time, or not at all. */
+    /** Applies the big-key policy: migrates such slots last and one at a time, skips them, or aborts the operation. */
     private void considerBigKeys(Operation operation, int next) {
         for (SlotMove waiting : operation.journal().waiting()) {
             SlotSet big = waiting.slots().intersect(scout.bigSlots());
@@ -162,9 +169,7 @@ final class WindowOpener {
                             operation,
                             OperationState.ABORTING,
                             "BIG_KEY",
-                            "slots " + big + " of shard " + waiting.from() + " hold keys of up to "
-                                    + scout.biggestBytes()
-                                    + " bytes; raise the bound for big keys, or choose another policy for them.");
+                            "slots " + big + " of shard " + waiting.from() + " hold keys of up to " + scout.biggestBytes() + " bytes; raise --big-key-bytes, or use --big-keys last or --big-keys skip.");
                 case LAST -> {
                     SlotMove one = new SlotMove(Scout.first(big, 1), waiting.from(), waiting.to());
                     if (onlyBigOnesLeft
@@ -175,9 +180,7 @@ final class WindowOpener {
                         port.warn(
                                 one.from(),
                                 "BIG_KEY",
-                                "Slot " + one.slots() + " moves to shard " + one.to()
-                                        + " now. It has a big key, of up to " + scout.biggestBytes()
-                                        + " bytes: each node is blocked while it reads or writes that.");
+                                "Migrating slot " + one.slots() + " to shard " + one.to() + ". It holds a big key of up to " + scout.biggestBytes() + " bytes, which blocks the source and the target while they read or write it.");
                     }
                 }
             }

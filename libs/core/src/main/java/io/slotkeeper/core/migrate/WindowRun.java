@@ -26,10 +26,13 @@ import java.util.stream.Stream;
 abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     static final long ORDER_MILLIS = 3000;
     private static final long RETRY_MILLIS = 100;
-    /** What people have to mend is not tried more often. */
+    /** The retry interval for problems that the operator has to fix. */
     static final long PROBLEM_MILLIS = 1000;
 
-    /** Who has been replaced must not claim anything with a higher config epoch: such an order is soon void. */
+    /**
+     * The timeout of a command that raises a config epoch. It is short, because a primary that has been replaced since
+     * must not claim slots with a higher epoch.
+     */
     static final long DECISIVE_MILLIS = 1000;
 
     final MigrationPort port;
@@ -58,18 +61,21 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         this.retryAtNanos = port.now().nanos();
     }
 
-    /** An order is under way, or it is too early for the next one. */
+    /** Returns whether a command is pending, or the retry delay has not passed yet. */
     boolean isHeldUp() {
         return ordering || port.now().nanos() < retryAtNanos;
     }
 
-    /** The step at which the engine restarts. */
+    /** Returns the step at which the engine restarts. */
     abstract S restartStep();
 
     /** Runs the current step. No command and no record about the batch is pending. */
     abstract void runStep(Shard from, Shard to, boolean mayMove);
 
-    /** Somebody has moved slots of the window by other means: it is taken back, and the slot map will follow the nodes. */
+    /**
+     * Rolls back the batch if some of its slots were moved outside Slotkeeper, and returns whether they were. The slot
+     * map then follows the nodes.
+     */
     final boolean isTakenAway(Shard from) {
         boolean taken = isTaken(from);
         if (taken) {
@@ -79,8 +85,11 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     }
 
     /**
-     * Slots must not change their owner yet; mostly that is repaired within seconds. A former primary that loses its slots to one which has others
-     * besides deletes its keys, and they may be all that is left of the shard's.
+     * Waits if the slots must not change their owner yet, and returns whether that is so. Repairs usually remove the
+     * cause within seconds.
+     *
+     * <p>An unverified primary also blocks the change. A former primary deletes its keys when it loses its slots to a
+     * node that owns other slots too, and those keys may be the shard's last copy.
      */
     final boolean isContested(Shard from, Shard to) {
         if (isUnproven(from) || isUnproven(to)) {
@@ -91,19 +100,19 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         return obstacle.isPresent();
     }
 
-    /** Whether a shard's primary may lack what another of its nodes holds; if so it is waited for. */
+    /** Waits if the shard's primary may lack data that another of its nodes holds, and returns whether that is so. */
     final boolean isUnproven(Shard shard) {
         boolean unproven = port.isUnproven(shard);
         if (unproven) {
-            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id()
-                    + " has just started, and its data is compared with that of the others");
+            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " has just started, and its data is still being compared with that of its replicas");
         }
         return unproven;
     }
 
     /**
-     * Whether the target's config epoch is above the source's, which it is ordered to be otherwise. All who know the slots by the
-     * source's claim would not believe the target: they would tell it that the slots are not its own, and it would delete their keys.
+     * Returns whether the target's config epoch is above the source's, and sends a command to raise it if not. With a
+     * lower epoch, nodes that know the source's claim would reject the target's claim and correct the target, which
+     * would then delete the keys.
      */
     final boolean outranks(Shard to, Shard from) {
         long rival = port.configEpoch(from.primary());
@@ -115,8 +124,11 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     }
 
     /**
-     * Whether the target has just given other slots away, and somebody may not have heard it. To take slots in it needs a higher config
-     * epoch, and Redis 6.2 believes the highest one that ever claimed a slot: the new owner would have to give it up again.
+     * Waits if the target has just handed over other slots and some nodes may not know that yet. Returns whether that
+     * is so.
+     *
+     * <p>The target needs a higher config epoch to take slots, and Redis 6.2 trusts the highest epoch that ever claimed
+     * a slot. The new owner of those other slots would then lose them again.
      */
     final boolean isGivingAway(Shard to) {
         boolean giving = port.state()
@@ -124,12 +136,15 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
                 .windows()
                 .anyMatch(other -> !other.isOpen() && other.move().from().equals(to.id()));
         if (giving) {
-            retrySoon("shard " + to.id() + " gives other slots away first");
+            retrySoon("shard " + to.id() + " must first finish handing over other slots");
         }
         return giving;
     }
 
-    /** What the log has handed over after a copy, of all windows that are not closed yet. */
+    /**
+     * Returns the migrations of all batches that are in their cutover: handed over in the log after a copy, but not
+     * closed yet.
+     */
     final Stream<SlotMove> switchedMoves() {
         return port.state()
                 .operations()
@@ -138,30 +153,36 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
                 .map(MoveWindow::move);
     }
 
-    /** The source's primary answers and says that some of the slots are not its own. */
+    /** Returns whether the source's primary is up and reports that it does not own some of the slots. */
     final boolean isTaken(Shard from) {
         return port.servesAsPrimary(from.primary())
                 && !port.owned(from.primary()).containsAll(window.move().slots());
     }
 
-    /** Its slots went to others. Whatever of its nodes comes back gives up all marks and keys. */
+    /**
+     * Returns whether the shard's slots were reassigned. Any of its nodes that comes back drops all slot states and
+     * keys.
+     */
     static boolean isLost(Shard shard) {
         return shard.state() == ShardState.LOST;
     }
 
-    /** The target was lost, and other shards got the slots, whether it is back by now or not. */
+    /**
+     * Returns whether the target was lost and the slots were reassigned to other shards, even if the target is back by
+     * now.
+     */
     final boolean isTakenFrom(Shard to) {
         return !to.slots().containsAll(window.move().slots());
     }
 
-    /** One of the shards has been lost since the window was opened. */
+    /** Returns whether the source or the target shard has been lost since the batch was opened. */
     final boolean isInVain() {
         return Stream.of(window.move().from(), window.move().to())
                 .flatMap(id -> port.state().map().shard(id).stream())
                 .anyMatch(WindowRun::isLost);
     }
 
-    /** Takes the window back when it is in vain. Returns whether it is. */
+    /** Rolls back the batch if one of its shards is lost, and returns whether that is so. */
     final boolean isGivenUp() {
         boolean vain = isInVain();
         if (vain) {
@@ -170,7 +191,10 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         return vain;
     }
 
-    /** Reserves the way between the shards for a window that is half done, whoever else uses it. */
+    /**
+     * Reserves the route between the two shards regardless of other batches. This is for a batch that is already half
+     * done.
+     */
     final void insistOnWay() {
         budget.insist(
                 window.number(),
@@ -182,7 +206,7 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         return port.state().map().shard(shard).orElseThrow().primary().id();
     }
 
-    /** The state or a primary has changed: the run begins again at the first step. */
+    /** Returns to the first step, after the batch's state or a primary has changed. */
     void restart() {
         step = restartStep();
         announcement.restart();
@@ -250,7 +274,7 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         runStep(from, to, mayMove);
     }
 
-    /** Deletes the copies that a shard's primary holds; then the run is at another step. */
+    /** Deletes the keys of the slots on the shard's primary, and then continues with {@code next}. */
     final void purge(Shard shard, SlotSet slots, NodeId owner, S next) {
         workOnCopies(shard, new SlotOrder.PurgeSlots(slots, owner, Budget.SLICE_MILLIS), figures -> {
             if (figures.left() == 0) {
@@ -260,36 +284,37 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     }
 
     /**
-     * Sends an order about the copies that a shard holds. A primary that has restarted, before or meanwhile, finds none or only some of them,
-     * and its replica may take over with all.
+     * Sends a command that works on the copied or leftover keys of a shard. The result is ignored if the primary has
+     * restarted before or during the command: it would find only some of the keys or none, while its replica may take
+     * over with all of them.
      *
-     * @param done hears what has come of it, if the process that was asked has done it
+     * @param done receives the stats if the same process has completed the command
      */
-    final void workOnCopies(Shard shard, Order order, Consumer<MoveFigures> done) {
+    final void workOnCopies(Shard shard, Order command, Consumer<MoveFigures> done) {
         if (!serves(shard) || isUnproven(shard)) {
             return;
         }
         String asked = port.runId(shard.primary());
-        order(shard.primary(), shard.id(), order, ORDER_MILLIS, result -> {
+        order(shard.primary(), shard.id(), command, ORDER_MILLIS, result -> {
             if (result.done() && serves(shard) && asked.equals(port.runId(shard.primary()))) {
                 done.accept(MoveFigures.of(result.figures()));
             }
         });
     }
 
-    /** Orders a primary to set the window's slots. */
+    /** Sets the state of all slots of the batch on the shard's primary. */
     final void mark(Shard shard, SlotMark.Kind kind, NodeId other, Consumer<MigrationPort.Result> then) {
         mark(shard, new SlotMark(kind, window.move().slots(), other), ORDER_MILLIS, then);
     }
 
-    /** Orders a primary to set some slots. */
-    final void mark(Shard shard, SlotMark mark, long millis, Consumer<MigrationPort.Result> then) {
+    /** Sets the state of some slots on the shard's primary. */
+    final void mark(Shard shard, SlotMark change, long millis, Consumer<MigrationPort.Result> then) {
         if (port.isChanging(shard.id())) {
             trouble = "shard " + shard.id() + " is " + shard.state().label();
             return;
         }
         if (serves(shard)) {
-            order(shard.primary(), shard.id(), new SlotOrder.SetSlots(List.of(mark)), millis, then);
+            order(shard.primary(), shard.id(), new SlotOrder.SetSlots(List.of(change)), millis, then);
         }
     }
 
@@ -297,22 +322,22 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
     final void tellOthers(Shard to, S next) {
         if (announcement.isHeard(to)) {
             step = next;
-            // No answer is due that would take the run further before the next tick.
+            // No reply is pending that would advance the engine before the next tick.
             port.wakeUp(1);
         }
     }
 
     /**
-     * Sends an order.
+     * Sends a command, and schedules a retry if it fails.
      *
-     * @param then hears the answer, unless the window has gone on to another state or another primary meanwhile
+     * @param then receives the result, unless the batch's state or a primary has changed meanwhile
      */
-    final void order(Node node, String shard, Order order, long millis, Consumer<MigrationPort.Result> then) {
+    final void order(Node node, String shard, Order command, long millis, Consumer<MigrationPort.Result> then) {
         ordering = true;
         NodeId from = source;
         NodeId to = target;
         MoveWindow.State state = window.state();
-        port.order(node, shard, order, millis, result -> {
+        port.order(node, shard, command, millis, result -> {
             ordering = false;
             if (!result.done()) {
                 retrySoon(node.address() + ": " + result.text());
@@ -326,7 +351,10 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         });
     }
 
-    /** Has a shard's primary say what it owns and marks; one that is too busy for that is asked again. */
+    /**
+     * Requests a fresh report of the primary's slots and slot states. The request is repeated if the primary is too
+     * busy.
+     */
     final void look(Shard shard, Runnable then) {
         order(shard.primary(), shard.id(), new Order.Report(), ORDER_MILLIS, result -> {
             if (result.figures().containsKey(Order.Report.OUTDATED)) {
@@ -337,28 +365,28 @@ abstract class WindowRun<S extends Enum<S>> implements MigrationEngine {
         });
     }
 
-    /** Whether the shard's primary serves; if not it is waited for. */
+    /** Returns whether the shard's primary is serving, and schedules a retry if not. */
     final boolean serves(Shard shard) {
-        boolean serves = port.servesAsPrimary(shard.primary());
-        if (!serves) {
+        boolean serving = port.servesAsPrimary(shard.primary());
+        if (!serving) {
             awaitAnswer(shard);
         }
-        return serves;
+        return serving;
     }
 
-    /** Both primaries take orders. */
+    /** Returns whether both primaries can receive commands, and schedules a retry if one is not serving. */
     final boolean serve(Shard from, Shard to) {
         return !port.isChanging(from.id()) && !port.isChanging(to.id()) && serves(from) && serves(to);
     }
 
-    /** They differ after an election in either shard. */
+    /** Returns the next election epochs of both shards. The result changes with an election in either shard. */
     final List<Long> epochs(Shard from, Shard to) {
         return List.of(port.state().nextElectionEpoch(from), port.state().nextElectionEpoch(to));
     }
 
-    /** Nothing can be done before the shard's primary answers. */
+    /** Schedules a retry, because the shard's primary does not respond. */
     final void awaitAnswer(Shard shard) {
-        retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " does not answer");
+        retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " does not respond");
     }
 
     final void retrySoon(String why) {

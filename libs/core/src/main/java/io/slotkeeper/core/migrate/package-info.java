@@ -1,2 +1,2 @@
-/** The migrator: moves slots with their keys from shard to shard, by what the journal says. */
+/** Slot migration: moves slots and their keys between shards, driven by the operation's journal. */
 package io.slotkeeper.core.migrate;
