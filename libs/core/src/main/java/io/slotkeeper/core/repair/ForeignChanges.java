@@ -32,18 +32,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds slots that somebody moved by other means than Slotkeeper. The map follows, whatever the policy: the target owns
- * their keys and takes writes, and to give the slots back without the keys would lose them. Under
- * {@link ForeignChangePolicy#REVERT} an operation then moves them back.
+ * Detects slots that were migrated outside Slotkeeper, and updates the slot map to match.
  *
- * <pre>
- * all shards are active, all primaries up, and they agree about every slot; none is open that differs from the map
- * it has been so, unchanged, for {@link #SETTLED_MILLIS}
- * no operation moves the slots, and no shard that has gained or lost any is in a maintenance pause
- * the last time was {@link #PAUSE_MILLIS} ago
- * </pre>
+ * <p>The map follows under every policy: the new owner has the keys and accepts writes, so returning the slots without
+ * their keys would lose data. Under {@link ForeignChangePolicy#REVERT}, an operation then migrates the slots back.
  *
- * Slots that nobody owns any more are a repair of {@link RepairRule}.
+ * <p>The map is updated when all of these conditions hold:
+ *
+ * <ul>
+ *   <li>All shards are active, and all primaries are up and agree on the owner of every slot.
+ *   <li>No changed slot is in the IMPORTING or MIGRATING state, or is being migrated by an operation.
+ *   <li>No shard that has gained or lost slots is in a maintenance pause.
+ *   <li>This state has been stable for {@link #SETTLED_MILLIS}.
+ *   <li>The previous update was at least {@link #PAUSE_MILLIS} ago.
+ * </ul>
+ *
+ * <p>Slots that no node owns are repaired by a {@link RepairRule} instead.
  */
 final class ForeignChanges {
     static final long SETTLED_MILLIS = 3000;
@@ -95,7 +99,10 @@ final class ForeignChanges {
         }
     }
 
-    /** Every slot goes where it would have been without this, once all operations have ended. */
+    /**
+     * Plans the migrations that undo the change. Each slot goes to the shard that would have owned it after all
+     * unfinished operations.
+     */
     private List<SlotMove> back(List<Shard> reading) {
         Map<String, SlotSet> homes = homes();
         List<SlotMove> moves = new ArrayList<>();
@@ -126,11 +133,15 @@ final class ForeignChanges {
 
     private OperationStarted revert(List<SlotMove> moves) {
         int slots = moves.stream().mapToInt(move -> move.slots().size()).sum();
-        String text = "move " + slots + (slots == 1 ? " slot" : " slots") + " back that somebody moved by other means.";
+        String text = "move back " + slots + (slots == 1 ? " slot that was" : " slots that were") + " migrated outside Slotkeeper.";
         return operation(context, 0, text, moves);
     }
 
-    /** An operation that brings slots where they belong; of several the one with this place, from 0. */
+    /**
+     * Builds the record of an operation that migrates slots to the shards where they belong.
+     *
+     * @param place the operation's index, from 0, among the operations of one proposal
+     */
     static OperationStarted operation(LoopContext context, int place, String text, List<SlotMove> moves) {
         return new OperationStarted(
                 context.state().operations().nextId() + place,
@@ -139,7 +150,10 @@ final class ForeignChanges {
                 context.now().epochMillis());
     }
 
-    /** The shards with the slots that their primaries own; empty when they are as in the map, or not settled. */
+    /**
+     * Returns the shards with the slots that their primaries claim; empty if they match the slot map or have not
+     * settled.
+     */
     private Optional<List<Shard>> read() {
         Map<NodeId, SlotSet> claims = new HashMap<>();
         List<NodeView> views = new ArrayList<>();
@@ -168,7 +182,7 @@ final class ForeignChanges {
         return settled ? Optional.of(shards) : Optional.empty();
     }
 
-    /** Slots that have another owner than in the map. */
+    /** Returns the slots whose owner differs from the slot map. */
     private SlotSet changed(List<Shard> shards) {
         return shards.stream().map(shard -> shard.slots().minus(before(shard))).reduce(SlotSet.empty(), SlotSet::union);
     }
@@ -180,9 +194,8 @@ final class ForeignChanges {
                 .map(gain -> "slots " + gain.slots + " to shard " + gain.shard.id())
                 .collect(Collectors.joining(
                         ", ",
-                        "Somebody moved ",
-                        " by other means than Slotkeeper; "
-                                + (revert ? "they are moved back." : "the slot map follows the nodes.")));
+                        "A migration outside Slotkeeper has moved ",
+                        ". " + (revert ? "Slotkeeper is moving them back." : "The slot map is updated to match.")));
     }
 
     private SlotSet before(Shard shard) {

@@ -30,18 +30,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Gives the slots of lost shards to others, where the policy or a person says so.
+ * Reassigns the slots of a lost shard to other shards, by policy or at the operator's request.
  *
  * <pre>
- * active     every node's agent says for afterMillis that its process is gone   slots to the others, by the ring: lost
- * active     its primary owns what it was given                                 note that it is taken
- * lost       its primary is up, owns nothing, and holds copies                  they are deleted
- * lost       its primary is up and owns nothing                                 active, without slots
+ * shard   condition                                       action
+ * active  all its agents have reported for afterMillis    reassign its slots by the hash ring;
+ *         that their processes are down                   the shard becomes lost
+ * active  its primary owns the slots reassigned to it     record that they are taken
+ * lost    its primary is up, owns no slots, and holds     delete those keys
+ *         partially imported keys
+ * lost    its primary is up and owns no slots             the shard becomes active, without slots
  * </pre>
  *
- * Only the word of living agents counts for the policy: nodes of silent agents may go on serving together where nobody hears them. A
- * person may know that their hosts are gone for good. Once a
- * shard is lost its nodes get no lease, so one that comes back is fenced until the others' claims have reached it.
+ * <p>The policy relies only on reports from live agents, because nodes with silent agents may still be serving in a
+ * partition. The operator may know that their hosts are lost for good.
+ *
+ * <p>The nodes of a lost shard get no lease. A node that comes back therefore stays fenced until it has learned the new
+ * owners.
  */
 public final class LostShards {
     private static final long PURGE_MILLIS = 1000;
@@ -53,7 +58,7 @@ public final class LostShards {
     private final Leases leases;
     private final Map<String, Long> probedNanos = new HashMap<>();
     private final Map<String, Long> goneSince = new HashMap<>();
-    /** Shards whose primary is deleting copies at this moment. */
+    /** The shards whose primary has a pending command to delete imported keys. */
     private final Set<String> purging = new HashSet<>();
 
     public LostShards(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
@@ -92,7 +97,7 @@ public final class LostShards {
         }
     }
 
-    /** What it was importing when it was lost is out of date by now. */
+    /** Deletes the keys that the shard was importing when it was lost, because they are stale by now. */
     private void purge(ShardView view, OpenSlotGroup copies) {
         Shard shard = view.shard();
         if (purging.add(shard.id())) {
@@ -134,7 +139,10 @@ public final class LostShards {
         }
     }
 
-    /** Whether a replica whose agent is silent still holds the data matters when the primary may have lost it. */
+    /**
+     * Probes replicas whose agents are silent. Whether they still hold the data matters if the primary may have lost
+     * it.
+     */
     private void probeSilent(ShardView view) {
         boolean sound = view.primary().isUp()
                 && view.primary().view().filter(NodeView::syncHeld).isEmpty();
@@ -152,16 +160,17 @@ public final class LostShards {
     }
 
     /**
-     * What gives the slots of a shard to others, for somebody who knows that its data will not come back.
+     * Builds the record that reassigns a shard's slots, for an operator who knows that the shard's data is lost for
+     * good.
      *
-     * @throws RefusedException if a node of it may still hold the data, or nobody can take the slots
+     * @throws RefusedException if a node of the shard may still hold the data, or no other shard can take the slots
      */
     public ShardReassigned reassignment(Shard shard) {
         String id = shard.id();
         if (shard.slots().isEmpty()) {
             throw new RefusedException(
                     RefusalCode.NOTHING_TO_DO,
-                    "shard " + id + " has no slots; `slotkeeper remove-shard " + id + "` takes it out");
+                    "shard " + id + " has no slots to reassign; to remove it, run `slotkeeper remove-shard " + id + "`");
         }
         if (shard.state() != ShardState.ACTIVE) {
             throw new RefusedException(
@@ -173,24 +182,22 @@ public final class LostShards {
         if (alive.isPresent()) {
             throw new RefusedException(
                     RefusalCode.NODE_ALIVE,
-                    alive.get().name() + " is not gone and may hold the keys of shard " + id + "; `slotkeeper failover "
-                            + id + "` promotes what is left, or stop the node if its data is of no use");
+                    alive.get().name() + " is not known to be down and may still hold the keys of shard " + id + "; run `slotkeeper failover " + id + "` to promote a surviving replica, or stop the node if its data is not needed");
         }
         if (view.primary().agentLost() && !leases.isOver(shard.primary())) {
             throw new RefusedException(
                     RefusalCode.PRIMARY_NOT_FENCED,
-                    "the lease of primary " + view.primary().name() + " is not over yet; try again in a second");
+                    "the lease of primary " + view.primary().name() + " has not expired yet; try again in a second");
         }
         SortedMap<String, SlotSet> targets = targets(shard)
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.LAST_SHARD,
-                        "no other shard serves that could take the slots of shard " + id
-                                + "; `slotkeeper add-shard` forms one of new nodes, which then can"));
+                        "no other shard is serving, so none can take the slots of shard " + id + "; create one from new nodes with `slotkeeper add-shard`, then try again"));
         return new ShardReassigned(id, shard.epoch(), targets, context.now().epochMillis());
     }
 
     private void reassign(Shard shard) {
-        // Without another shard that serves it is waited for, as the findings say.
+        // If no other shard is serving, keep waiting. The findings in the status report that.
         targets(shard)
                 .ifPresent(targets -> context.propose(new ShardReassigned(
                         shard.id(), shard.epoch(), targets, context.now().epochMillis())));
@@ -213,7 +220,10 @@ public final class LostShards {
         return Optional.of(targets);
     }
 
-    /** Somebody has moved them by hand, with their keys, and the map has yet to follow: they stay where they are. */
+    /**
+     * Returns the lost shard's slots that other shards already own. They were migrated manually with their keys, and
+     * the slot map has yet to follow, so they stay where they are.
+     */
     private SortedMap<String, SlotSet> heldByOthers(Shard lost) {
         SortedMap<String, SlotSet> held = new TreeMap<>();
         for (Shard other : context.state().map().shards()) {
@@ -230,7 +240,7 @@ public final class LostShards {
         return held;
     }
 
-    /** Shards that do not serve themselves take nothing. */
+    /** Returns the placement weights: 1 for a serving shard, and 0 for any other, which then receives no slots. */
     private Map<String, Double> weightsOfTheLiving() {
         Map<String, Double> weights = new HashMap<>();
         for (Shard other : context.state().map().shards()) {

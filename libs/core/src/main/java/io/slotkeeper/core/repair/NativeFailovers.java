@@ -11,19 +11,25 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Replicas that have just become primaries without an election, as by {@code CLUSTER FAILOVER}. Until the old primary has heard of it and its agent
- * has said so, two nodes seem to claim the slots, and a repair would turn against the one that is right. Soft state of one leader.
+ * Detects replicas that have just become primaries without a Slotkeeper election, for example by {@code CLUSTER
+ * FAILOVER}.
+ *
+ * <p>Two nodes appear to claim the slots until the old primary has learned of the change and its agent has reported
+ * that. A repair in that time would act against the rightful primary. This is soft state of one leader.
  */
 final class NativeFailovers {
-    /** The winner tells all nodes at once; one that is busy takes its time to listen. */
+    /**
+     * The time that the nodes get to settle. The new primary notifies all nodes at once, but a busy node reads that
+     * late.
+     */
     private static final long SETTLES_WITHIN_MILLIS = 2000;
 
-    /** The processes of nodes that were up as replicas when their shard was last looked at. */
+    /** The run IDs of the nodes that were up as replicas at the last check of their shard. */
     private final Map<NodeId, String> replicas = new HashMap<>();
 
     private final Map<NodeId, Long> promotedNanos = new HashMap<>();
 
-    /** Looks at a shard anew, and tells whether its nodes are still to settle among themselves who is the primary. */
+    /** Updates the state of a shard, and returns whether its nodes are still settling which one is the primary. */
     boolean isSettling(ShardView view, Moment now) {
         boolean settling = false;
         for (NodeSight node : view.replicas()) {
@@ -39,13 +45,16 @@ final class NativeFailovers {
         return settling;
     }
 
-    /** Its agent may tell of its role before it has read its slots. A replica that was reset has neither slots nor keys. */
+    /**
+     * Returns whether a former replica has taken over. Its keys count too, because the agent may report the new role
+     * before the slots. A replica that was reset has neither slots nor keys.
+     */
     private static boolean hasTakenOver(ShardView view, NodeSight node) {
         return Evidence.claims(view, node)
                 || (node.isUpAs(NodeRole.PRIMARY) && node.view().orElseThrow().keys() > 0);
     }
 
-    /** Whoever becomes a primary now does so by order. */
+    /** Clears the state of a shard that has an election. A node that becomes primary now was promoted by Slotkeeper. */
     void electing(Shard shard) {
         shard.nodes().forEach(node -> {
             replicas.remove(node.id());

@@ -61,7 +61,10 @@ final class NodeDispatcher {
                 .map(r -> r.prerequisite().filter(first -> !isDone(first)).orElse(r));
     }
 
-    /** A node that is down can be met any number of times. The rows below must not wait for that: one of them lifts the fence. */
+    /**
+     * Returns whether the rule lets lower rows run during its backoff. For example, {@code MEET} can repeat forever
+     * while a peer is down, and must not block the row that lifts the fence.
+     */
     private boolean yieldsPriority(RepairRule rule) {
         return isBackingOff(rule) && (!isDone(rule) || attempts.get(rule).count > 1);
     }
@@ -80,12 +83,12 @@ final class NodeDispatcher {
         return context.now().millisSince(last.endedNanos) < Math.min(max, MIN_BACKOFF_MILLIS << doublings);
     }
 
-    /** Whether this node is ahead of the other in the queue for a free command slot. */
+    /** Returns whether this node is ahead of the other in the queue of nodes that wait for a repair. */
     boolean isAheadOf(NodeDispatcher other) {
         return needed.isPresent() && !busy && neededSinceNanos < other.neededSinceNanos;
     }
 
-    /** Whether there is no state left to keep. */
+    /** Returns whether there is no state left to keep. */
     boolean isIdle() {
         return !busy && needed.isEmpty() && attempts.isEmpty() && context.now().nanos() - nextUrgentNanos >= 0;
     }
@@ -108,7 +111,7 @@ final class NodeDispatcher {
     /** Records the outcome of a command, and returns the number of attempts of its rule. */
     int onCompleted(RepairRule rule, Node node, boolean done) {
         busy = false;
-        // A forgotten primary has to pass every epoch that others take, and must not get slower each time.
+        // A forgotten primary has to exceed every epoch that other nodes take, so its backoff must not grow.
         boolean first = !attempts.containsKey(rule)
                 || (rule == RepairRule.BUMP_EPOCH && isDone(rule) && context.isBanned(node));
         int count = first ? 1 : attempts.get(rule).count + 1;

@@ -32,20 +32,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Closes slots that are open although no operation moves them ({@link Orphans}): somebody opened them by hand, or another tool stopped half-way.
- * One after the other, the one that has been open for longest first.
+ * Closes orphan slots: slots in the IMPORTING or MIGRATING state that no operation is migrating (see {@link Orphans}).
+ * They were opened manually, or by a tool that stopped halfway. Slots are handled one at a time, the longest open
+ * first.
  *
- * <pre>
- * 1 wait     until it has been open for the delay of {@link SlotRepair#CLOSE_ORPHAN} and its owner in the map owns it and is up
- * 2 count    its keys on every other primary that has it open, or that it was opened to. None that has just started from its disk is
- *            asked: a replica may have what it lacks. One that has lost its mark, and may hide the keys, gets the mark back first
- * 3 close    if there are none: on the owner, which then answers for all its keys, and after that on the others
- *   keep     else: closed, those keys would read as missing. The slot stays open, and people are told
- *   finish   if another primary still holds as many keys of it at the next count, an operation finishes the move that was
- *            begun by hand; under {@link ForeignChangePolicy#REVERT} a second one then moves the slots back
- * </pre>
+ * <ol>
+ *   <li>Wait until the slot has been open for the delay of {@link SlotRepair#CLOSE_ORPHAN}, and its owner in the slot
+ *       map is up and claims it.
+ *   <li>Count the slot's keys on every other primary that has it open or was its target. A primary that has just
+ *       restarted from disk is not queried, because its replica may have keys that it lacks. A primary that has lost
+ *       its IMPORTING state, and may therefore hide the keys, gets that state back first.
+ *   <li>If there are no such keys, close the slot: first on the owner, which then serves all its keys, then on the
+ *       other nodes.
+ *   <li>Otherwise keep the slot open and warn the operator, because closing it would make those keys unreachable.
+ *   <li>If another primary still holds the same number of keys at the next count, start an operation that completes the
+ *       manual migration. Under {@link ForeignChangePolicy#REVERT}, a second operation then migrates the slots back.
+ * </ol>
  *
- * A slot of an open migration belongs to its operation and is left alone, as is one that is open on a shard in a maintenance pause.
+ * <p>A slot of an open slot batch belongs to its operation and is left alone. So is a slot that is open on a shard in a
+ * maintenance pause.
  */
 final class OrphanSlots {
     private static final long AGAIN_AFTER_MILLIS = 3000;
@@ -55,7 +60,7 @@ final class OrphanSlots {
     private final Orphans orphans;
     private Optional<Work> work = Optional.empty();
 
-    /** What is being done about one slot. */
+    /** The repair in progress for one slot. */
     private static final class Work {
         private final Orphan orphan;
         private final Shard owner;
@@ -77,7 +82,7 @@ final class OrphanSlots {
         this.orphans = new Orphans(context);
     }
 
-    /** Also during a pause, in which nothing is done about them. */
+    /** Tracks open slots. This also runs during a maintenance pause, when they are not repaired. */
     void watch() {
         orphans.look();
     }
@@ -88,7 +93,10 @@ final class OrphanSlots {
         }
     }
 
-    /** Empty while the slot has to wait: somebody who may hold keys of it cannot be asked. */
+    /**
+     * Prepares the repair of a slot. Returns empty while it has to wait, as when a node that may hold its keys cannot
+     * be queried.
+     */
     private Optional<Work> begin(Orphan orphan) {
         SlotMap map = context.state().map();
         Optional<Shard> owner = map.ownerOf(orphan.slot).filter(shard -> owns(shard, orphan.slot));
@@ -124,7 +132,10 @@ final class OrphanSlots {
                 && primary.view().filter(view -> view.slots().contains(slot)).isPresent();
     }
 
-    /** With a mark comes a higher config epoch, which nobody may take who gives slots away, or while the owner is forgotten. */
+    /**
+     * Returns whether the node's keys can be counted now. Restoring an IMPORTING state raises the node's config epoch,
+     * which is unsafe while the node is handing over slots or the owner is on the {@code CLUSTER FORGET} blacklist.
+     */
     private boolean mayBeAsked(Node node, Orphan orphan, Shard owner) {
         return speaksForItsShard(node)
                 && (!mayHideKeys(node, orphan) || !(givesSlotsAway(node) || context.isBanned(owner.primary())));
@@ -134,7 +145,10 @@ final class OrphanSlots {
         return context.sight(node).view().orElseThrow().slots().intersects(context.movingSlots());
     }
 
-    /** Whether what it does not hold, no node of its shard does. */
+    /**
+     * Returns whether the node is its shard's stable, verified primary, so that no other node of the shard has keys
+     * that it lacks.
+     */
     private boolean speaksForItsShard(Node node) {
         NodeSight sight = context.sight(node);
         return sight.isUpAs(NodeRole.PRIMARY)
@@ -213,9 +227,7 @@ final class OrphanSlots {
                     Level.WARNING,
                     counted.owner.id(),
                     "OPEN_SLOT_KEPT",
-                    "Slot " + orphan.slot + " was opened by hand, and " + counted.keys + " of its keys are at "
-                            + counted.holders.stream().map(Node::label).collect(Collectors.joining(", "))
-                            + "; it stays open, since they would read as missing otherwise.");
+                    "Slot " + orphan.slot + " is in an unfinished manual migration, with " + counted.keys + " of its keys on " + counted.holders.stream().map(Node::label).collect(Collectors.joining(", ")) + ". The slot stays open, because closing it would make those keys unreachable.");
         } else if (orphan.holder.isPresent()
                 && context.state().operations().current().isEmpty()) {
             finish(orphans.rest(orphan));
@@ -223,14 +235,14 @@ final class OrphanSlots {
         later(counted);
     }
 
-    /** Keys that nobody moves any more: whoever began has given up. From here on the log knows of them. */
+    /** Starts an operation that completes an abandoned manual migration. From then on, the log tracks these slots. */
     private void finish(SlotMove rest) {
         String what = (rest.slots().size() == 1 ? "slot " : "slots ") + rest.slots();
         List<OperationStarted> operations = new ArrayList<>();
         operations.add(ForeignChanges.operation(
                 context,
                 0,
-                "finish the move of " + what + " to shard " + rest.to() + " that somebody began by hand.",
+                "complete the manual migration of " + what + " to shard " + rest.to() + ".",
                 List.of(rest)));
         if (context.options().policies().foreignChange() == ForeignChangePolicy.REVERT) {
             operations.add(ForeignChanges.operation(
@@ -242,11 +254,14 @@ final class OrphanSlots {
         context.propose(new ForeignChangeAnswered(Optional.empty(), operations));
     }
 
-    /** The owner first: while it still sends clients to others, these must take them in. */
+    /**
+     * Closes the slot, first on the owner. The other nodes must accept redirected clients for as long as the owner
+     * redirects them.
+     */
     private void close(Work counted) {
         if (Stream.concat(Stream.of(counted.owner.primary()), counted.others.stream())
                 .allMatch(node -> mark(node, counted.orphan.slot).isEmpty())) {
-            // Whoever opened it has closed it.
+            // The slot was closed outside Slotkeeper in the meantime.
             forget(counted);
             return;
         }
@@ -280,9 +295,7 @@ final class OrphanSlots {
                 Level.INFO,
                 closed.owner.id(),
                 "OPEN_SLOT_CLOSED",
-                "Slot " + closed.orphan.slot + " was open without an operation; it is closed again on "
-                        + closed.owner.primary().address() + (others.isEmpty() ? "" : ", " + others)
-                        + ". No other node held keys of it.");
+                "Slot " + closed.orphan.slot + " was left in the IMPORTING or MIGRATING state without an operation. It is now closed on " + closed.owner.primary().address() + (others.isEmpty() ? "" : ", " + others) + ". Only its owner held keys of the slot.");
         tick();
     }
 

@@ -22,25 +22,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Slots that were seen open although no operation moves them. Their marks are all that tells of keys at the target, and a node drops them when it
- * is replaced or forgets the other end. So a slot is remembered, with the shards that it was opened to, until it is closed or has arrived.
- * Soft state of one leader.
+ * Tracks orphan slots: slots that were seen in the IMPORTING or MIGRATING state although no operation is migrating
+ * them.
+ *
+ * <p>These states are the only sign of keys on the target, and a node loses them when it is replaced or forgets its
+ * peer. So each slot is remembered with its target shards until it is closed or has changed its owner. This is soft
+ * state of one leader.
  */
 final class Orphans {
     private final LoopContext context;
     private final Map<Integer, Orphan> bySlot = new TreeMap<>();
 
-    /** One such slot. */
+    /** The state of one orphan slot. */
     static final class Orphan {
         final int slot;
         Optional<String> owner;
-        /** The other shards that it was seen opened to. */
+        /** The shards, other than the owner, that were seen as the slot's target. */
         final Set<String> targets = new TreeSet<>();
 
         long dueNanos;
-        /** How many of its keys other shards had at the last count that found any. */
+        /** The number of the slot's keys on other shards, at the last count that found any. */
         long keys;
-        /** Which shard had them, if it was one. */
+        /** The shard that held those keys; empty unless exactly one shard did. */
         Optional<String> holder = Optional.empty();
 
         private Orphan(int slot, Optional<String> owner, long dueNanos) {
@@ -58,7 +61,7 @@ final class Orphans {
         this.context = context;
     }
 
-    /** Reads the marks of all primaries anew. */
+    /** Reads the slot states of all primaries again. */
     void look() {
         bySlot.values().forEach(this::followOwner);
         SlotSet open = SlotSet.empty();
@@ -75,7 +78,7 @@ final class Orphans {
         context.openedByHand(byTarget());
     }
 
-    /** A slot that has gone elsewhere has left those keys behind that are known to be at a third shard. */
+    /** Handles a change of the slot's owner. Only a third shard that is known to hold keys remains a target. */
     private void followOwner(Orphan orphan) {
         Optional<String> owner = ownerOf(orphan.slot);
         if (!owner.equals(orphan.owner)) {
@@ -95,7 +98,10 @@ final class Orphans {
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> SlotSet.of(entry.getValue())));
     }
 
-    /** The slot map follows a move by hand some seconds after its end. */
+    /**
+     * Returns whether the owner in the slot map still claims the slot. The map follows a manual migration a few seconds
+     * after its end.
+     */
     private boolean isAtItsOwner(Orphan orphan) {
         return context.state()
                 .map()
@@ -112,7 +118,10 @@ final class Orphans {
                 : List.of();
     }
 
-    /** A server that starts from an old dump marks the slots of others as imported by itself, see {@link OutdatedCopies}. */
+    /**
+     * Returns the target shard of an open slot. A server that starts from an old RDB sets other shards' slots to
+     * IMPORTING by itself, which is no migration; see {@link OutdatedCopies}.
+     */
     private Optional<String> targetOf(Shard marking, OpenSlotGroup mark) {
         if (mark.direction() == OpenSlotGroup.Direction.MIGRATING) {
             return context.state().map().shardOf(mark.peer()).map(Shard::id);
@@ -134,13 +143,16 @@ final class Orphans {
         return context.state().map().ownerOf(slot).map(Shard::id);
     }
 
-    /** Those that have waited for long enough, the one that has for longest first. */
+    /** Returns the slots whose delay has passed, the longest waiting first. */
     Stream<Orphan> due() {
         return idle().filter(orphan -> orphan.dueNanos <= context.now().nanos())
                 .sorted(Comparator.comparingLong(orphan -> orphan.dueNanos));
     }
 
-    /** The move that takes a slot where its keys were found, and with it all others that were left half-way between the same shards. */
+    /**
+     * Returns the migration that takes the slot to the shard that holds its keys. It includes all other slots that were
+     * left halfway between the same two shards.
+     */
     SlotMove rest(Orphan orphan) {
         SlotSet alike = SlotSet.ofSlots(
                 idle().filter(other -> other.owner.equals(orphan.owner) && other.holder.equals(orphan.holder))
@@ -152,7 +164,7 @@ final class Orphans {
         return bySlot.values().stream().filter(orphan -> !context.movingSlots().contains(orphan.slot));
     }
 
-    /** No other shard has keys of it, and none has it open. */
+    /** Forgets a slot that no other shard has open or holds keys of. */
     void closed(Orphan orphan) {
         bySlot.remove(orphan.slot);
     }

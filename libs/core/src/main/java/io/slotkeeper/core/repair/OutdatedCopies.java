@@ -21,17 +21,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Deletes the keys of slots that a primary has given away, and has read from its disk again: from a dump that is older than the move. Redis marks
- * such slots as imported, so they look like a move by hand, and to finish that would bring back what clients have deleted at the owner.
+ * Deletes leftover keys that a primary has loaded from an RDB which is older than the migration of their slots.
  *
- * <p>They may also be all that is left, when the owner has restarted too. So they are deleted only if all of this holds; the rest is up to
- * {@link OrphanSlots}:
+ * <p>Redis sets such slots to IMPORTING, so they look like a manual migration. Completing that migration would bring
+ * back keys that clients have deleted on the owner.
  *
- * <pre>
- * an operation has moved the slots away from the shard, or begun to copy them there, and the owner was not seen to restart since
- * the primary's last process had no mark on them, and this one has had it from the start; or a claim, if it had forgotten the owner
- * the owner has no mark, and is the same process as before that start
- * </pre>
+ * <p>If the owner has restarted too, these keys may be the last copy. So they are deleted only if all of the following
+ * holds, and {@link OrphanSlots} handles the other cases:
+ *
+ * <ul>
+ *   <li>An operation has migrated the slots away from the shard, or has begun to copy them to it, and the owner was not
+ *       seen to restart since.
+ *   <li>The primary's previous process did not have the slots open. The current process has had them open since its
+ *       start, or claims them if it had forgotten the owner.
+ *   <li>The owner does not have the slots open, and is the same process as before that start.
+ * </ul>
  */
 final class OutdatedCopies {
     private static final int SLOTS_AT_ONCE = 512;
@@ -41,18 +45,21 @@ final class OutdatedCopies {
     private final LoopContext context;
     private final RepairDispatcher dispatcher;
     private final Leases leases;
-    /** By shard. */
+    /** The last observed primary of each shard. */
     private final Map<String, Primary> primaries = new HashMap<>();
-    /** Each from the shard that holds copies to the one that owns the slots. */
+    /**
+     * The slots to purge. Each entry leads from the shard that holds leftover keys to the shard that owns the slots.
+     */
     private final List<SlotMove> outdated = new ArrayList<>();
 
     private boolean ordering;
     private long dueNanos;
 
     /**
-     * One process, as the primary of a shard at one epoch.
+     * One server process as the primary of a shard at one epoch.
      *
-     * @param firstOperation what earlier operations have brought the shard may have lost by a restart
+     * @param firstOperation the first operation after the last restart; the shard may have lost keys that earlier
+     *     operations brought
      */
     private record Primary(NodeView view, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
 
@@ -129,7 +136,7 @@ final class OutdatedCopies {
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** Slots of a shard for which its primary sends nobody away. */
+    /** Returns the slots that the shard's primary serves without redirecting any client. */
     private SlotSet servedBy(String owner) {
         NodeView view = primaries.get(owner).view;
         return shard(owner)
@@ -139,7 +146,7 @@ final class OutdatedCopies {
                 .orElse(SlotSet.empty());
     }
 
-    /** Narrows each entry to some of its slots. */
+    /** Restricts each entry to the slots that the function returns for it. */
     private void keep(Function<SlotMove, SlotSet> which) {
         List<SlotMove> before = List.copyOf(outdated);
         outdated.clear();
@@ -190,9 +197,7 @@ final class OutdatedCopies {
                 Level.INFO,
                 holder.id(),
                 "OUTDATED_COPIES_DELETED",
-                holder.primary().label() + " has read keys from its disk that belong to shard " + done.to()
-                        + "; those of " + done.slots().size() + " slots, from slot "
-                        + done.slots().first() + " on, are deleted.");
+                holder.primary().label() + " loaded leftover keys from disk that belong to shard " + done.to() + ". Deleted them in " + done.slots().size() + " slots, starting at slot " + done.slots().first() + ".");
     }
 
     private Optional<Shard> shard(String id) {

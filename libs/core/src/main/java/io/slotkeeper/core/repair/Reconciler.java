@@ -17,13 +17,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Brings nodes to the state that the slot map describes, by the rules of {@link RepairRule}, and records each repair in the history. It works from
- * heartbeats alone, so forming a cluster is the same work as repairing one. The {@link RepairDispatcher} decides when a rule is due.
+ * Brings nodes to the state that the slot map describes, by the rules of {@link RepairRule}, and records each repair in
+ * the history. It works from heartbeats alone, so forming a cluster is the same work as repairing one. The
+ * {@link RepairDispatcher} decides when a rule is due.
  *
  * <pre>
- * the shard has an open election                                  no repairs
- * its nodes have just failed over by themselves                   only fences, see {@link NativeFailovers}
- * the cluster is being adopted                                    only settings
+ * situation                                  allowed repairs
+ * the shard has an open election             none
+ * its nodes have just failed over natively   only fences, see {@link NativeFailovers}
+ * the cluster is being adopted               only settings
  * </pre>
  */
 public final class Reconciler {
@@ -33,7 +35,7 @@ public final class Reconciler {
     private final RestartedPrimaries restarted;
     private final NativeFailovers nativeFailovers = new NativeFailovers();
 
-    /** When an agent's node was last introduced to the others. */
+    /** By agent, when its node last completed a {@code MEET} repair. */
     private final Map<String, Long> introducedNanos = new HashMap<>();
 
     public Reconciler(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
@@ -90,19 +92,26 @@ public final class Reconciler {
     }
 
     /**
-     * An agent cannot always reject the command of a deposed leader: it may be partitioned together with that leader, or it may have restarted and
-     * lost the terms that it saw.
+     * Returns whether this leader may send the command. A change of slot ownership needs a recently confirmed
+     * leadership, because an agent cannot always reject a deposed leader: it may be partitioned together with that
+     * leader, or have lost the terms that it saw in a restart.
      */
     private boolean hasAuthority(RepairIntent intent) {
         return !intent.decidesOwner() || (leases.mayOrder(intent.node()) && leases.isLeadershipFresh());
     }
 
-    /** Once full syncs are allowed, a new leader can no longer tell that the primary has restarted. */
+    /**
+     * Reports a restart before full syncs are allowed, and returns whether the repair may proceed. Afterwards, a new
+     * leader could no longer tell that the primary has restarted.
+     */
     private boolean isLossReported(ShardView view, RepairRule rule) {
         return rule != RepairRule.ALLOW_SYNC || restarted.report(view.shard(), view.primary());
     }
 
-    /** A node that was forgotten less than a minute ago is forgotten again after each introduction: that would fill the history. */
+    /**
+     * Returns whether a successful repair goes into the history. {@code MEET} is recorded at most once a minute per
+     * node, because a blacklisted node is forgotten again after each introduction.
+     */
     private boolean isNews(RepairRule rule, Node node) {
         if (rule != RepairRule.MEET) {
             return true;
@@ -116,14 +125,13 @@ public final class Reconciler {
             return;
         }
         if (outcome.done() && attempts == 1 && isNews(rule, sight.node())) {
-            context.note(Effect.Note.Level.INFO, shard.id(), rule.code(), sight.name() + " " + rule.done() + ".");
+            context.note(Effect.Note.Level.INFO, shard.id(), rule.code(), rule.successText(sight.name()));
         } else if (attempts == NodeDispatcher.EAGER_ATTEMPTS) {
             context.note(
                     Effect.Note.Level.WARNING,
                     shard.id(),
                     "REPAIR_REPEATED",
-                    attempts + " times in a row " + rule + " was ordered for " + sight.name() + " and did not help"
-                            + (outcome.text().isEmpty() ? "" : ": " + outcome.text()) + ".");
+                    "Repair " + rule + " has not helped after " + attempts + " attempts: " + sight.name() + " " + rule.problem() + (outcome.text().isEmpty() ? "" : ". Last error: " + outcome.text()) + ".");
         }
     }
 }

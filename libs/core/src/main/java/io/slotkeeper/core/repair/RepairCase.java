@@ -22,12 +22,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One node of one shard, held against the slot map.
+ * One node of one shard, compared with the slot map. This is the input of each {@link RepairRule}.
  *
- * @param context for the map as a whole
- * @param shard the shard as seen now
+ * @param context the state of the whole cluster
+ * @param shard the current view of the node's shard
  * @param sight the node, which is up
- * @param reported what it last said of itself
+ * @param reported the node's latest report
  */
 record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeView reported) {
 
@@ -35,7 +35,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return sight.id().equals(shard.primary().id());
     }
 
-    /** The view of the primary of the map, if it is up, is a primary and owns the slots of the shard. */
+    /** Returns the report of the slot map's primary, if that node is up, is a primary and owns the shard's slots. */
     Optional<NodeView> servingPrimary() {
         return shard.primary().isUpAs(NodeRole.PRIMARY)
                 ? shard.primary().view().filter(v -> context.ownsSlotsOf(shard.shard(), v))
@@ -47,8 +47,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * Whether the node's process has been known for so long that every other node which counts as up has reported since.
-     * What a replica said before its primary restarted is not what it holds.
+     * Returns whether the node's process has been known long enough that every other node which counts as up has
+     * reported since. A replica's report from before its primary's restart does not show what it holds now.
      */
     boolean isProcessKnown() {
         return context.sessionOf(sight.node())
@@ -57,14 +57,14 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 .isPresent();
     }
 
-    /** Whether the node's agent has reported its replication history, or has had enough time to read it. */
+    /** Returns whether the node's agent has reported its replication history, or has had enough time to read it. */
     boolean isDataKnown() {
         return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
     }
 
     /**
-     * Whether this primary has restarted and the replica's data was last reported before that. Later reports may have been lost, so that one
-     * proves nothing.
+     * Returns whether this primary has restarted and the replica's data was last reported before that. Such a report
+     * proves nothing, because later reports may have been lost.
      */
     boolean awaitsDataReportOf(NodeSight replica) {
         return reported.isUnproven()
@@ -74,14 +74,20 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                         .isPresent();
     }
 
-    /** A replica may have more than a primary that was quicker to start. One that is down may never come, and is not waited for long. */
+    /**
+     * Returns whether to wait for a replica that is not up, because it may have more data than a primary that started
+     * faster. A replica that is down may never return, so that wait is limited.
+     */
     boolean mayComeUp(NodeSight replica) {
         return !replica.isUp()
                 && (replica.runsUnasked() || !isKnownFor(Latecomers.STARTING_MILLIS))
                 && !hasSucceeded(replica);
     }
 
-    /** This process was in sync with that node, and has taken over without an election: its data are not from its disk. */
+    /**
+     * Returns whether this process was in sync with the given node and took over without an election. Its data then
+     * does not come from its disk.
+     */
     private boolean hasSucceeded(NodeSight former) {
         return context.sessionOf(sight.node())
                 .flatMap(AgentSession::former)
@@ -102,8 +108,9 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * A primary takes its first slots alone: among others it would have to wait for 5 s before it accepts writes. So nobody
-     * meets anybody before all of them have theirs. The shorter wait that remains passes while they shake hands.
+     * Returns whether nodes may meet, which requires that all forming primaries own their slots. A primary that gets
+     * its first slots after meeting other nodes waits 5 s before it accepts writes. A primary that is still alone waits
+     * for a shorter time, which passes during the handshakes.
      */
     boolean mayMeet() {
         return context.state().map().shards().stream()
@@ -116,8 +123,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * The shards whose nodes are to know each other: all but lost ones. What a node of those claims when it comes back went to others, who
-     * must not hear of it before it has given that up.
+     * Returns the shards whose nodes this node should know. Lost shards are kept apart: a node that returns claims
+     * slots that were reassigned, and must give them up before the new owners see that claim.
      */
     private Stream<Shard> company() {
         return context.state().map().shards().stream().filter(this::isCompany);
@@ -130,8 +137,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * Who is to know whom: all that are up, but a former primary that would win against its successor, or hand it the slots of others. Of one that is not heard
-     * nobody knows whether it would.
+     * Returns the nodes that this node should meet: all that are up, except a former primary that would win against its
+     * successor or pass other shards' slots on to it. A silent node is excluded because its claim is unknown.
      */
     Stream<Node> nodesToMeet() {
         return company().flatMap(other -> other.nodes()
@@ -150,8 +157,9 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * The config epoch that this node is to go beyond, see {@link ClaimTable}: if it is such a primary itself; or for the sake
-     * of one that has the highest it can have heard of, the epoch of that one.
+     * Returns the config epoch that this node has to exceed, if any; see {@link ClaimTable}. Either the node is itself
+     * a contested primary, or it helps a contested primary that already has the highest epoch it knows of. In the
+     * second case the result is that primary's epoch.
      */
     OptionalLong epochToPass() {
         if (isForming() || context.claims().contested().isEmpty() || !mayRenewClaim()) {
@@ -162,8 +170,9 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * The highest config epoch with which slots are claimed, if this node is to take a higher one, see {@link ConfigEpochs}. A replica does that, as it
-     * claims nothing; where all of them have that very epoch, another primary helps, so that they can.
+     * Returns the highest config epoch of any slot claim, if this node has to exceed it; see {@link ConfigEpochs}. A
+     * replica does that, because it claims no slots. If all replicas have exactly that epoch, another primary raises
+     * its epoch first so that they can.
      */
     OptionalLong claimToOutrank() {
         ConfigEpochs epochs = context.configEpochs();
@@ -186,7 +195,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 && replicasThatAreUp().findAny().isPresent();
     }
 
-    /** Asked for every primary: nobody should look further than to the first that decides. */
+    /** Returns a lazy stream: this runs for every primary, so callers should stop at the first decisive replica. */
     private Stream<NodeId> replicasThatAreUp() {
         return context.state().map().shards().stream()
                 .flatMap(other -> other.replicas().stream())
@@ -194,7 +203,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 .map(Node::id);
     }
 
-    /** Whether this node claims slots, and another one, of whatever shard, does so with the same config epoch. */
+    /** Returns whether this node claims slots with the same config epoch as another claimant of any shard. */
     boolean sharesEpoch() {
         return context.claims().sharesEpoch(shard, sight);
     }
@@ -208,8 +217,11 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * Once the primary has tried in vain, and as long as no node has a higher epoch for it to hear of. One that has the highest itself stays at it,
-     * and the next one tries. A former primary that still claims slots, of whatever shard, must not: it would win them with the higher epoch.
+     * Returns whether this node should raise its config epoch so that a contested primary can raise its own. That
+     * applies once the primary's own attempt has failed, and while no node has a higher epoch.
+     *
+     * <p>A helper that already has the highest epoch keeps it, and the next node tries. A former primary of any shard
+     * that still claims slots never helps, because it would win them with the higher epoch.
      */
     private boolean canHelp(ShardView contested) {
         Node primary = contested.primary().node();
@@ -223,7 +235,10 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 && context.configEpochs().takesTurn(sight.id(), context.now());
     }
 
-    /** Where primaries can help, replicas do not: their own primary might renew its claim in the same moment. */
+    /**
+     * Returns whether another primary is up. If so, replicas do not help, because their own primary might raise its
+     * epoch at the same moment.
+     */
     private boolean hasOtherPrimary(Node contested) {
         return context.state().map().shards().stream()
                 .map(Shard::primary)
@@ -231,8 +246,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * A replica that does not know its primary's present claim would take the same epoch, and keep it when it is promoted: the
-     * primary before it could win.
+     * Returns whether this replica knows its primary's current config epoch. Otherwise it would take that same epoch
+     * and keep it when promoted, and the former primary could win.
      */
     private boolean hasHeardPrimary() {
         Node primary = shard.primary().node();
@@ -245,7 +260,10 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return context.claims().mayRaiseEpoch(shard.shard(), reported.slots());
     }
 
-    /** What it claims of primaries that it cannot hear: it would take writes beside them. Nobody has moved those slots by hand. */
+    /**
+     * Returns the slots that this node claims although they belong to a forgotten primary. The node cannot receive that
+     * primary's gossip, so both would accept writes. These slots were not migrated manually.
+     */
     SlotSet slotsOfForgotten() {
         Predicate<NodeSight> forgotten = owner -> context.isBanned(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
         return context.claims()
@@ -266,9 +284,11 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     }
 
     /**
-     * Slots of the shard that its serving primary does not own, and no other shard's node either; empty while a node that could
-     * own them cannot be asked. Its own nodes do not count: a former primary may claim slots that the new one never heard it had
-     * got, and holds the keys of.
+     * Returns the shard's slots that neither its serving primary nor a node of another shard claims. The result is
+     * empty while any node that could own them is unreachable.
+     *
+     * <p>Claims by the shard's other nodes do not count. A former primary may claim slots whose keys the new primary
+     * holds without having learned that the shard owns them.
      */
     SlotSet unowned() {
         boolean active = shard.shard().state() == ShardState.ACTIVE;
@@ -297,21 +317,21 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return missing.minus(owned);
     }
 
-    /** Number of nodes that it may know, itself included. One of a lost shard may know all. */
+    /** Returns how many nodes this node should know, including itself. A node of a lost shard may know all nodes. */
     int expectedNodes() {
         SlotMap map = context.state().map();
         return map.nodeCount() - (shard.shard().state() == ShardState.LOST ? 0 : map.lostNodeCount());
     }
 
     /**
-     * The nodes that it may know: others it is to forget, and from Redis 7.2 on all nodes forget with it for a minute. So one of a lost shard
-     * must not forget who belongs to the others.
+     * Returns the nodes that this node may know; it has to forget all others. From Redis 7.2 on, {@code CLUSTER FORGET}
+     * spreads to all nodes for a minute, so a node of a lost shard must not forget the members of other shards.
      */
     List<NodeId> members() {
         return nodesOfMap().map(Node::id).filter(this::isMember).toList();
     }
 
-    /** Whether it is one of the {@link #members}. */
+    /** Returns whether the given node is one of the {@link #members}. */
     boolean isMember(NodeId node) {
         return context.state()
                 .map()
@@ -321,7 +341,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 .isPresent();
     }
 
-    /** Nodes of the map that this one has no connection to, although their agents say that they are up. */
+    /** Returns the slot map's nodes that this node has no link to, although their agents report that they are up. */
     Stream<Node> lostPeers() {
         return reported.looseEnds().lostPeers().stream()
                 .flatMap(id ->
@@ -335,7 +355,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
                 .filter(node -> context.sight(node).isUp());
     }
 
-    /** A number that no other primary of the plan has. */
+    /** Returns the initial config epoch of this shard's primary, which is unique among the planned primaries. */
     long formationEpoch() {
         long place = 1;
         for (Shard other : context.state().map().shards()) {

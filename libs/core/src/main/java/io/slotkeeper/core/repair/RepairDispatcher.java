@@ -34,10 +34,10 @@ public final class RepairDispatcher {
 
     private final LoopContext context;
 
-    /** A healthy node has no entry, so that a step over a large cluster stays cheap. */
+    /** The repair state by agent. A healthy node has no entry, so that a step over a large cluster stays cheap. */
     private final Map<String, NodeDispatcher> byAgent = new HashMap<>();
 
-    /** By repair and shard, the offered commands. They outlive a change of the shard's primary. */
+    /** The offered commands, by repair and shard. They outlive a change of the shard's primary. */
     private final Map<SlotRepair, Map<String, Offer>> offers = new EnumMap<>(SlotRepair.class);
 
     private record Offer(Order command, long dueNanos) {}
@@ -88,7 +88,10 @@ public final class RepairDispatcher {
                 && !isNeededByOperation(rule, node.sight().node());
     }
 
-    /** A pause does not stop an operation that adds or removes nodes, which would wait forever without these repairs. */
+    /**
+     * Returns whether a running operation needs this repair. A pause does not stop an operation that adds or removes
+     * nodes, which would wait forever without these repairs.
+     */
     private boolean isNeededByOperation(RepairRule rule, Node node) {
         Optional<OperationPlan> changesNodes = context.state()
                 .operations()

@@ -5,13 +5,16 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.SlotOrder;
 
-/** A command that a repair wants a node of a shard to run. */
+/** A repair command, with the node and the shard that it is for. */
 record RepairIntent(Shard shard, Node node, Order command) {
     static RepairIntent onPrimary(Shard shard, Order command) {
         return new RepairIntent(shard, shard.primary(), command);
     }
 
-    /** Whether the command changes who owns slots. Sent by a deposed leader, it could make a former primary win. */
+    /**
+     * Returns whether the command affects slot ownership. If a deposed leader sent it, a former primary could win the
+     * slots.
+     */
     boolean decidesOwner() {
         return command instanceof Order.Yield
                 || command instanceof Order.BumpEpoch

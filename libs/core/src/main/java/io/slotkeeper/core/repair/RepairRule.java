@@ -7,207 +7,217 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The repair table, first row first. The nodes of a lost shard do not count among those of the map for the others:
+ * The repairs of a single node, in order of priority. "The primary" and "a replica" mean the roles in the slot map. For
+ * nodes of other shards, the nodes of a lost shard do not count as part of the map.
  *
  * <pre>
- * FENCE         the primary of a lost shard claims slots, or              make it refuse writes
- *               a replica of the map claims slots of the shard, and is
- *               not fenced
- * DISOWN        it claims slots of a primary that the nodes keep          give those slots up
- *               forgetting, so that gossip does not take them
- * CONFIGURE     settings are missing                                      CONFIG SET them
- * LIFT_BOOT_FENCE  forming, and it has been fenced since its start and    lift the fence
- *               owns no slots yet: a forming shard gets no lease
- * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided    set how many
- * ASSIGN_SLOTS  forming, and the planned primary owns nothing             give it its slots
- * RECLAIM       the primary lost slots that nobody owns, for a while      give it its slots
- * RENOUNCE      as YIELD, but the primary could go on from its offset     give up the slots only
- *               as its replica, and would delete its keys with it
- * YIELD         it claims slots, or holds keys without slots, although   give up slots and keys
- *               another serves, and gossip will not demote it; or its
- *               shard is lost; not while Valkey imports slots from it,
- *               nor while a claim that it has renounced may still win
- * REUNITE       it may hold what its successor has lost, claims the      meet that one: whoever of them then follows the other,
- *               same slots, and refuses writes                           the data stays
- * BUMP_EPOCH    the config epoch of a primary of the map is not above     take a higher one
- *               that of a former primary, or of one that has forgotten
- *               it: that primary; or others, if it is the highest it
- *               can know
- * MEET          it knows fewer nodes than the map names, and every         meet all of them, but
- *               primary that is still forming owns its slots             such a former primary
- * REINTRODUCE   it has no connection to nodes whose agents say that    meet those where they are now
- *               they are up, for a while
- * TAKE_SLOTS    the primary of the map lacks slots that were given to    take them
- *               its shard from a lost one
- * FORGET        it knows more nodes than the map names, or has no      forget the others
- *               connection to one that the map does not name, for a while
- * FOLLOW        a replica of the map follows another node, or none        follow the primary
- * MEET_PRIMARY  that has failed, and it knows fewer nodes than the map    meet the primary
- *               names
- * ALLOW_SYNC    the primary of the map holds copies back, without need    allow them
- * UNFENCE       it is fenced, and holds the role that the map gives it;   lift the fence
- *               no primary whose data is unverified, or that lacks
- *               what a replica holds
- * OUTRANK       nobody has a higher config epoch than all claims of      take a higher one
- *               slots: a replica, or another primary if none can
+ * rule              condition                                             action
+ * FENCE             a replica claims its shard's slots, or a node of a    make it reject writes
+ *                   lost shard claims slots; it is not fenced yet
+ * DISOWN            the node claims slots of a blacklisted primary, so    give up those slots
+ *                   gossip cannot correct it
+ * CONFIGURE         required settings are missing                         CONFIG SET
+ * LIFT_BOOT_FENCE   a forming shard, which gets no lease, has a node      lift the fence
+ *                   without slots that is fenced since its start
+ * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided   set min-replicas-to-write
+ * ASSIGN_SLOTS      the primary of a forming shard lacks its slots        assign the slots
+ * RECLAIM           the primary has lacked slots for a while that no      assign the slots
+ *                   other node owns
+ * RENOUNCE          as for YIELD, but the primary could become this       give up the slots only
+ *                   node's replica by a partial resync, and would then
+ *                   repeat the deletion of the keys
+ * YIELD             the node acts as a primary with slots or keys while   give up slots and keys
+ *                   another serves, and gossip will not demote it; or
+ *                   its shard is lost. Waits while Valkey imports slots
+ *                   from it, or while its withdrawn claim may still win
+ * REUNITE           the node is fenced, claims the same slots as its      meet the successor; whichever
+ *                   successor, and may hold data that the successor lost  is demoted keeps its data
+ * BUMP_EPOCH        a primary's config epoch is not above that of a       raise the config epoch of that
+ *                   former primary, or of a primary that has forgotten    primary, or of a helper if it
+ *                   it                                                    knows no higher epoch
+ * MEET              the node knows fewer nodes than the map has, and      meet all nodes, except such
+ *                   all forming primaries own their slots                 a former primary
+ * REINTRODUCE       for a while, the node has had no link to nodes that   meet them at their current
+ *                   are up according to their agents                      addresses
+ * TAKE_SLOTS        the primary lacks slots that were reassigned to its   take the slots
+ *                   shard from a lost shard
+ * FORGET            for a while, the node has known more nodes than the   forget the extra nodes
+ *                   map has, or a disconnected node outside the map
+ * FOLLOW            a replica replicates from another node, or from none  CLUSTER REPLICATE
+ * MEET_PRIMARY      FOLLOW has failed, and the node knows fewer nodes     meet the primary
+ *                   than the map has
+ * ALLOW_SYNC        the primary blocks full syncs, and no replica could   allow full syncs
+ *                   lose data by one
+ * UNFENCE           the node is fenced and has its role from the map;     lift the fence
+ *                   not a primary whose data is unverified or that lacks
+ *                   data which a replica holds
+ * OUTRANK           no node has a higher config epoch than the highest    raise the epoch of a replica, or
+ *                   slot claim                                            of another primary if none can
  * </pre>
  */
 enum RepairRule {
     FENCE(
             "SPLIT_CLAIM",
-            "claims slots of another node",
-            "it refuses writes now",
+            "claims slots that belong to another node",
+            "{node} claimed slots that belong to another node. It is now fenced and rejects writes.",
             Repairs::claimsWrongly,
             c -> new Order.Fence()),
     DISOWN(
             "SPLIT_CLAIM",
-            "claimed slots of a primary that it had forgotten",
-            "it gave them up",
+            "claims slots of a primary that it has forgotten (CLUSTER FORGET)",
+            "{node} claimed slots of a primary that it had forgotten (CLUSTER FORGET). It has given up those slots.",
             c -> !c.slotsOfForgotten().isEmpty(),
             c -> new SlotOrder.DisownSlots(c.slotsOfForgotten())),
     CONFIGURE(
             "CONFIG_DRIFT",
-            "had other settings than Slotkeeper needs",
-            "they are set",
+            "has settings that differ from those Slotkeeper requires",
+            "{node} had settings that differed from those Slotkeeper requires. They were corrected with CONFIG SET.",
             c -> !c.reported().configured(),
             Repairs::configure),
     LIFT_BOOT_FENCE(
             "BOOT_FENCE_LIFTED",
-            "started fenced",
-            "the fence is lifted",
+            "is still fenced by its boot guard",
+            "{node} was fenced by its boot guard. The fence is lifted.",
             c -> c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty(),
             c -> new Order.Unfence()),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
-            "needed other replicas for its writes than decided, by number or lag",
-            "it is set",
+            "has the wrong min-replicas-to-write or min-replicas-max-lag",
+            "Updated min-replicas-to-write and min-replicas-max-lag on {node} to match the write safety policy.",
             Repairs::needsOtherReplicas,
             c -> new Order.RequireReplicas(Repairs.requiredReplicas(c))),
     ASSIGN_SLOTS(
             "FORMATION_PLANNED",
-            "had no slots",
-            "it got them",
+            "does not own the slots that are planned for it",
+            "{node} was assigned the slots that are planned for it.",
             c -> c.isForming()
                     && c.isPrimaryOfMap()
                     && !c.reported().slots().equals(c.shard().shard().slots()),
             c -> new SlotOrder.AssignSlots(c.shard().shard().slots(), c.formationEpoch())),
     RECLAIM(
             "FOREIGN_CHANGE",
-            "had lost slots that nobody owns",
-            "it owns them again",
+            "has lost slots that no other node owns",
+            "{node} had lost slots that no other node owned. It owns them again.",
             c -> !c.unowned().isEmpty(),
             Repairs::reclaim),
     RENOUNCE(
             "SPLIT_CLAIM",
-            "took itself for a primary",
-            "it gave up its slots",
+            "acts as a primary, contrary to the slot map",
+            "{node} acted as a primary, contrary to the slot map. It has given up its slots and keeps its keys for now.",
             c -> Repairs.clings(c) && !c.reported().slots().isEmpty() && Repairs.mayFeedPrimary(c),
             c -> new SlotOrder.DisownSlots(c.reported().slots())),
     YIELD(
             "SPLIT_CLAIM",
-            "took itself for a primary",
-            "it gave up slots and keys",
+            "acts as a primary, contrary to the slot map",
+            "{node} acted as a primary, contrary to the slot map. It has given up its slots and deleted its keys.",
             c -> Repairs.clings(c) || Repairs.claimsWhatWasLost(c),
             c -> new Order.Yield()),
     REUNITE(
             "NODE_MISSING",
-            "did not know its successor, which may have lost data that it holds",
-            "they were introduced to each other",
+            "is not connected to its successor, which may have lost data that it holds",
+            "{node} may hold data that its successor has lost. The two nodes were reconnected with CLUSTER MEET.",
             Repairs::holdsWhatSuccessorMayLack,
             Repairs::meetPrimary),
     BUMP_EPOCH(
             "EPOCH_COLLISION",
-            "had no newer claim than a node that could take its slots",
-            "the claim is renewed",
+            "needs a higher config epoch, because a competing claim could win slots from their owner",
+            "{node} took a higher config epoch, because a competing claim could have won slots from their owner.",
             c -> c.epochToPass().isPresent(),
             c -> new Order.BumpEpoch(c.epochToPass().orElseThrow())),
     MEET(
             "NODE_MISSING",
-            "did not know all nodes",
-            "it was introduced to them",
+            "does not know all nodes of the cluster",
+            "{node} did not know all nodes of the cluster. It was introduced to them with CLUSTER MEET.",
             c -> c.reported().knownNodes() < c.expectedNodes()
                     && Repairs.knownAndUp(c) < c.nodesToMeet().count()
                     && c.mayMeet()
-                    // A replica that finds copies held back gets its own up to a second later.
+                    // Allow full syncs first: a replica that finds them blocked starts its sync up to a second later.
                     && !(c.isForming() && Repairs.holdsSyncInVain(c)),
             Repairs::meetAll),
     REINTRODUCE(
             "ADDRESS_CHANGED",
-            "had lost nodes that are up",
-            "it was introduced to them where they are now",
+            "has no cluster bus link to some nodes that are up",
+            "{node} had no cluster bus link to some nodes that are up. It was sent CLUSTER MEET with their current addresses.",
             Repairs::hasLostPeers,
             Repairs::meetLostPeers),
     TAKE_SLOTS(
             "SHARD_LOST",
-            "lacked the slots of a lost shard",
-            "it took them",
+            "does not own the slots that were reassigned to it from a lost shard",
+            "{node} has taken over the slots that were reassigned to it from a lost shard.",
             c -> !Repairs.untaken(c).isEmpty(),
             c -> new SlotOrder.TakeSlots(Repairs.untaken(c))),
     FORGET(
             "UNKNOWN_NODE",
-            "knew nodes that do not belong to the cluster",
-            "it forgot them",
+            "knows nodes that do not belong to the cluster",
+            "{node} knew nodes that do not belong to the cluster. They were removed with CLUSTER FORGET.",
             Repairs::knowsStrangers,
             c -> new Order.Forget(c.members())),
     FOLLOW(
             "WRONG_PRIMARY",
-            "did not follow the primary of its shard",
-            "it follows it now",
+            "does not replicate from the primary of its shard",
+            "{node} was not replicating from the primary of its shard. That was corrected with CLUSTER REPLICATE.",
             Repairs::followsWrongly,
             c -> new Order.Follow(c.shard().primary().id())),
     MEET_PRIMARY(
             "NODE_MISSING",
-            "did not know the primary of its shard",
-            "it was introduced to it",
+            "does not know the primary of its shard",
+            "{node} did not know the primary of its shard. It was introduced to the primary with CLUSTER MEET.",
             Repairs::mayNotKnowPrimary,
             Repairs::meetPrimary),
     ALLOW_SYNC(
             "SYNC_HELD",
-            "held back copies without need",
-            "it feeds its replicas now",
+            "blocks full syncs to its replicas, although its data is verified",
+            "Data on {node} is verified; full syncs to its replicas are enabled.",
             Repairs::holdsSyncInVain,
             c -> new Order.AllowSync()),
     UNFENCE(
             "FENCED_IN_VAIN",
-            "refused writes without need",
-            "it accepts them now",
+            "rejects writes, although it no longer needs to be fenced",
+            "{node} no longer needs to be fenced. Writes have resumed.",
             Repairs::isFencedInVain,
             c -> new Order.Unfence()),
     OUTRANK(
             "EPOCH_COLLISION",
-            "had no higher config epoch than all claims of slots",
-            "it took one",
+            "needs a higher config epoch than all slot claims",
+            "{node} took a higher config epoch than all slot claims.",
             c -> c.claimToOutrank().isPresent(),
             c -> new Order.BumpEpoch(c.claimToOutrank().orElseThrow()));
 
     private static final RepairRule[] TABLE = values();
     private static final long DELAY_MILLIS = 2000;
-    /** For a primary that cannot take a higher epoch: no message with the claim is on its way for so long. */
+    /**
+     * How long a withdrawn claim can still win if the primary cannot raise its epoch. No gossip message is in flight
+     * for longer.
+     */
     private static final long CLAIM_LINGERS_MILLIS = 5000;
 
     private final String code;
     private final String problem;
-    private final String remedy;
+
+    /** The history text of a success, in which {@code {node}} stands for the node's name. */
+    private final String successTemplate;
+
     private final Predicate<RepairCase> applies;
     private final Function<RepairCase, Order> order;
 
     RepairRule(
             String code,
             String problem,
-            String remedy,
+            String successTemplate,
             Predicate<RepairCase> applies,
             Function<RepairCase, Order> order) {
         this.code = code;
         this.problem = problem;
-        this.remedy = remedy;
+        this.successTemplate = successTemplate;
         this.applies = applies;
         this.order = order;
     }
 
     /**
-     * The first row that applies.
+     * Returns the first rule that applies and is not skipped.
      *
-     * @param failed a row that has just failed: those below it get their turn before it is tried again
+     * @param failed selects the rules to skip, such as a rule that has just failed, so that the rules below it get a
+     *     turn
      */
     static Optional<RepairRule> first(RepairCase repairCase, Predicate<RepairRule> failed) {
         for (RepairRule rule : TABLE) {
@@ -218,27 +228,39 @@ enum RepairRule {
         return Optional.empty();
     }
 
-    /** Whether an order that is still under way, or was lost, may not hold this one up: until it arrives, writes may be lost. */
+    /**
+     * Returns whether the rule is sent even while another command is pending or lost. Writes may be lost until it
+     * arrives.
+     */
     boolean isUrgent() {
         return this == FENCE || this == DISOWN || this == BUMP_EPOCH;
     }
 
-    /** Whether it applies, and yet has to wait. So do the rows below it: one of them would introduce the node to those that it could win against. */
+    /**
+     * Returns whether the rule has to wait although it applies. The rules below it wait too, because one of them would
+     * introduce the node to nodes that it could win slots from.
+     */
     boolean isPutOff(RepairCase repairCase) {
         return (this == RENOUNCE || this == YIELD) && Repairs.isImportedFrom(repairCase);
     }
 
-    /** The row that is carried out before this one. A node that has fenced itself would serve again as soon as the others follow it. */
+    /**
+     * Returns the rule that has to run before this one. A node that has only fenced itself would accept writes again as
+     * soon as the other nodes replicate from it.
+     */
     Optional<RepairRule> prerequisite() {
         return this == REUNITE ? Optional.of(FENCE) : Optional.empty();
     }
 
-    /** Whether it is part of how the cluster works, so that nobody needs to read of it. */
+    /** Returns whether the repair is part of normal operation, and is therefore left out of the history. */
     boolean isRoutine() {
         return this == OUTRANK;
     }
 
-    /** Whether its success goes into the history. Only the agent knows how long a fence lasted, so it reports the end of one itself. */
+    /**
+     * Returns whether a success goes into the history. The agent reports the end of a fence itself, because only the
+     * agent knows how long the fence lasted.
+     */
     boolean isNotedWhenDone() {
         return this != UNFENCE;
     }
@@ -247,7 +269,7 @@ enum RepairRule {
         return new RepairIntent(node.shard().shard(), node.sight().node(), order.apply(node));
     }
 
-    /** Whether it continues during a maintenance pause, because it keeps writes safe or possible. */
+    /** Returns whether the rule runs during a maintenance pause, because it keeps writes safe or possible. */
     boolean runsInPause() {
         return switch (this) {
             case REQUIRE_REPLICAS, BUMP_EPOCH, OUTRANK, FENCE, ALLOW_SYNC, UNFENCE -> true;
@@ -255,22 +277,22 @@ enum RepairRule {
         };
     }
 
-    /** The stable code that stands in the history. */
+    /** Returns the stable reason code for the history. */
     String code() {
         return code;
     }
 
-    /** What to tell of a node: what is wrong with it. */
+    /** Returns what is wrong, as a predicate in the present tense that follows the node's name. */
     String problem() {
         return problem;
     }
 
-    /** What to tell of a node afterwards: what was wrong, and what was done. */
-    String done() {
-        return problem + "; " + remedy;
+    /** Returns the history text of a successful repair on the given node. */
+    String successText(String node) {
+        return successTemplate.replace("{node}", node);
     }
 
-    /** What may pass by itself is not repaired before it has lasted for so long. */
+    /** Returns how long the condition has to last before it is repaired. Some conditions resolve themselves. */
     long delayMillis(RepairCase repairCase) {
         if (this == YIELD && Repairs.clings(repairCase) && Repairs.mayFeedPrimary(repairCase)) {
             return CLAIM_LINGERS_MILLIS;

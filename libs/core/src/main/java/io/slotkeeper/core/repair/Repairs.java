@@ -25,13 +25,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** When the rows of {@link RepairRule} apply, and the orders that take more than a line. Pure. */
+/**
+ * The conditions of the {@link RepairRule}s, and the commands that take more than one line to build. All methods are
+ * pure.
+ */
 final class Repairs {
     private static final long FAR_MORE_KEYS = 2;
 
     private Repairs() {}
 
-    /** With a longer lag a primary that is cut off goes on for longer, and with none for ever. */
+    /**
+     * Returns whether {@code min-replicas-to-write} or {@code min-replicas-max-lag} differs from the decided value. A
+     * lag limit above 1 lets a partitioned primary accept writes for longer, and 0 lets it do so forever.
+     */
     static boolean needsOtherReplicas(RepairCase c) {
         if (decidedReplicas(c).isEmpty() || c.reported().redundancy().required() == FenceValue.CUT_OVER) {
             return false;
@@ -48,7 +54,10 @@ final class Repairs {
                 .requiredReplicas(c.shard().shard().id());
     }
 
-    /** A replica needs none: when it is promoted, its writes must not wait for others to follow it. */
+    /**
+     * Returns the node's {@code min-replicas-to-write}. It is 0 on a replica, so that after a promotion its writes do
+     * not wait for other replicas to connect.
+     */
     static int requiredReplicas(RepairCase c) {
         return c.isPrimaryOfMap() ? (int) decidedReplicas(c).orElse(0) : 0;
     }
@@ -57,7 +66,10 @@ final class Repairs {
         return new Order.Meet(c.nodesToMeet().map(Endpoint::of).toList());
     }
 
-    /** One that is down must not stand in for one that the node lacks. Those whose address another server has got are not counted anyway. */
+    /**
+     * Counts the nodes that this node knows, without those that are down: a node that is down must not hide a missing
+     * node. The reported count already excludes nodes whose address another server has taken.
+     */
     static long knownAndUp(RepairCase c) {
         List<NodeId> lost = c.reported().looseEnds().lostPeers();
         return c.reported().knownNodes()
@@ -72,7 +84,10 @@ final class Repairs {
         return new Order.Meet(List.of(Endpoint.of(c.shard().primary().node())));
     }
 
-    /** Numbers do not tell whom it lacks: it may know as many as it is to meet, and a former primary among them. */
+    /**
+     * Returns whether a replica may not know its primary. Counts alone cannot tell: it may know as many nodes as it
+     * should meet, but with a former primary among them.
+     */
     static boolean mayNotKnowPrimary(RepairCase c) {
         return c.reportsRole(NodeRole.REPLICA)
                 && mayNotHear(c)
@@ -90,24 +105,33 @@ final class Repairs {
         return new Order.Meet(c.lostPeers().map(Endpoint::of).toList());
     }
 
-    /** The map comes first: a node that is to join is in it before any node is told to meet it. */
+    /**
+     * Returns whether the node knows nodes outside the slot map. A joining node is never mistaken for one, because it
+     * enters the map before any node meets it.
+     */
     static boolean knowsStrangers(RepairCase c) {
         return !c.isForming() && (c.reported().knownNodes() > c.expectedNodes() || hasLostStrangers(c));
     }
 
-    /** Nodes whose address another server has got do not count among those that it knows, and yet would be believed if they came back. */
+    /**
+     * Returns whether the node has a disconnected peer outside the slot map. A peer whose address another server has
+     * taken is missing from the node count, but its claims would be accepted if it came back.
+     */
     private static boolean hasLostStrangers(RepairCase c) {
         List<NodeId> lost = c.reported().looseEnds().lostPeers();
         return !lost.isEmpty() && !lost.stream().allMatch(c::isMember);
     }
 
     /**
-     * A replica of the map that takes itself for the primary, and that Redis cannot bring back by itself. Gossip demotes
-     * within milliseconds whoever claims slots with a lower config epoch than their owner; with the same or a higher one it
-     * would demote the owner instead, so this comes before any introduction; one that another node has too becomes a higher one
-     * as soon as the two meet. A primary without slots but with keys is
-     * refused by {@code CLUSTER REPLICATE}. Whoever holds far more keys than the primary keeps them: that is for people. Nor does
-     * anybody give up what a primary may lack that has just started from its disk.
+     * Returns whether a replica in the slot map acts as a primary, and Redis cannot demote it by itself.
+     *
+     * <p>Gossip demotes a claimant within milliseconds if its config epoch is below the owner's. With an equal or
+     * higher epoch, gossip would demote the owner instead, so this repair precedes any {@code CLUSTER MEET}. An epoch
+     * that another node shares can rise as soon as the two nodes meet. A primary with keys but no slots is refused by
+     * {@code CLUSTER REPLICATE}.
+     *
+     * <p>A node that holds far more keys than the primary keeps them, and the operator decides. A node also keeps data
+     * that a primary may lack after a restart from disk.
      */
     static boolean clings(RepairCase c) {
         return !c.isPrimaryOfMap()
@@ -126,8 +150,9 @@ final class Repairs {
     }
 
     /**
-     * Whether gossip may yet make the primary of the map a replica of this node, which may have been promoted from its present history. No full
-     * copy is needed then, so none is held back, and the primary would repeat whatever this node has done since.
+     * Returns whether gossip may still make the slot map's primary a replica of this node, which may have been promoted
+     * from the primary's current replication history. A partial resync would then succeed despite the block on full
+     * syncs, and the primary would repeat everything that this node has done since.
      */
     static boolean mayFeedPrimary(RepairCase c) {
         Optional<NodeView> before = c.context().sessionOf(c.sight().node()).flatMap(AgentSession::former);
@@ -141,8 +166,11 @@ final class Repairs {
     }
 
     /**
-     * A primary that has started from its disk may lack what its predecessor holds, or nobody can tell. One that loses all of its slots to a node
-     * without others follows that one and keeps its data until it copies it; if slots have moved meanwhile it would delete the keys.
+     * Returns whether the primary has restarted from disk and lacks data that this predecessor holds, or that cannot be
+     * ruled out.
+     *
+     * <p>A node that loses all its slots to a node with no other slots becomes its replica, and keeps its data until
+     * the full sync. If slots have been migrated meanwhile, it deletes its keys instead.
      */
     private static boolean mayHaveLost(RepairCase c, NodeView serving) {
         return serving.isUnproven()
@@ -152,8 +180,8 @@ final class Repairs {
     }
 
     /**
-     * Valkey takes the slots that it imports from a primary as soon as that one claims them no more, with whatever copies it has; their true owner
-     * then deletes its keys.
+     * Returns whether a Valkey primary is importing slots from this node. Valkey would take those slots, with whatever
+     * keys it has copied, as soon as this node stops claiming them. Their real owner would then delete its keys.
      */
     static boolean isImportedFrom(RepairCase c) {
         return c.context().state().map().shards().stream()
@@ -166,7 +194,11 @@ final class Repairs {
                         && open.peer().equals(c.sight().id()));
     }
 
-    /** Whoever has the newer claim then goes on as the primary: only the one of the map may, unless it is to be replaced anyway. */
+    /**
+     * Returns whether a fenced former primary should meet its successor, which may lack some of its data. The node with
+     * the higher config epoch then stays primary. That must be the slot map's primary, unless it is about to be
+     * replaced anyway.
+     */
     static boolean holdsWhatSuccessorMayLack(RepairCase c) {
         return c.reported().fenced()
                 && Evidence.claims(c.shard(), c.sight())
@@ -180,20 +212,26 @@ final class Repairs {
                         .isPresent();
     }
 
-    /** Whoever was promoted between may have forgotten it, and it them. Nobody introduces one that claims slots. */
+    /**
+     * Returns whether the node may miss gossip because it does not know all nodes. A node that was promoted in between
+     * may have forgotten it, and vice versa. No repair introduces a node that wrongly claims slots.
+     */
     private static boolean mayNotHear(RepairCase c) {
         return c.reported().knownNodes() < c.expectedNodes();
     }
 
-    /** Its slots are none of its shard's, so no gossip takes them away, and it holds no key. */
+    /**
+     * Returns whether the node has no keys and claims only slots outside its shard, which gossip will not take away.
+     */
     private static boolean claimsForNothing(RepairCase c, NodeView serving) {
         return c.reported().keys() == 0
                 && !serving.slots().intersects(c.reported().slots());
     }
 
     /**
-     * A replica of the map that follows another node, or is a primary without slots. One that still claims slots is left to
-     * Redis' own gossip, or gave them up before. Nobody is to follow a primary of the map that is a replica itself.
+     * Returns whether a replica in the slot map replicates from another node, or is a primary without slots. A node
+     * that still claims slots is left to gossip or to the rules above. No node is pointed at a slot map primary that is
+     * itself a replica.
      */
     static boolean followsWrongly(RepairCase c) {
         if (c.isPrimaryOfMap() || c.shard().primary().isUpAs(NodeRole.REPLICA)) {
@@ -204,7 +242,10 @@ final class Repairs {
                 : c.reported().slots().isEmpty();
     }
 
-    /** Redis' own gossip takes its slots away; until then it must not accept writes. */
+    /**
+     * Returns whether the node claims slots that are not its own and is not fenced. Gossip will take the slots away,
+     * but until then the node must not accept writes.
+     */
     static boolean claimsWrongly(RepairCase c) {
         boolean claims = !c.isForming()
                 && !c.isPrimaryOfMap()
@@ -230,7 +271,11 @@ final class Repairs {
                 : SlotSet.empty();
     }
 
-    /** Nodes may take somebody for the owner who says of himself that he is not; a node that is not of the map may be it. */
+    /**
+     * Builds the command that gives unowned slots back to the primary. Other nodes may still attribute them to a node
+     * that no longer claims them, so the primary takes them with a higher epoch. If it knows a node outside the slot
+     * map, which may be the real owner, the slots are only assigned.
+     */
     static Order reclaim(RepairCase c) {
         return c.reported().knownNodes() > c.expectedNodes()
                 ? new SlotOrder.AssignSlots(c.unowned(), 0)
@@ -256,15 +301,15 @@ final class Repairs {
                                 && c.shard().replicas().stream().noneMatch(replica -> mayLoseByCopy(c, replica))));
     }
 
-    /** A shard that has just been formed, or whose slots went to others. */
+    /** Returns whether the shard has no data to protect: it is forming, or its slots went to other shards. */
     private static boolean hasNothingToLose(RepairCase c) {
         return c.isForming() || c.shard().shard().slots().isEmpty();
     }
 
     /**
-     * A full copy could replace data by nothing, or by next to nothing: what was written to a primary in the few seconds
-     * since it came back without its data. What a silent agent said last proves nothing, and neither does an agent that a
-     * new leader has yet to hear.
+     * Returns whether a full sync could overwrite the replica's data with an empty or nearly empty data set, such as
+     * the few seconds of writes since the primary came back without its data. The last report of a silent agent proves
+     * nothing, and neither does the lack of a report under a new leader.
      */
     private static boolean mayLoseByCopy(RepairCase c, NodeSight replica) {
         NodeView primary = c.reported();

@@ -14,18 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports a primary that has restarted and continues with the data from its own disk. No election marks that in the history, although the writes
- * that it had not saved are lost.
+ * Reports a primary that has restarted and continues with the data from its own disk. No election records that in the
+ * history, although the writes that it had not saved are lost.
  *
- * <p>The report is due when the primary accepts writes, and at the latest before its replicas may overwrite their data. Every primary that
- * still blocks full syncs since its start is reported, unless this leader knows that the process has lost nothing.
+ * <p>The report is due when the primary accepts writes, and at the latest before a full sync may overwrite its
+ * replicas. Every primary that has blocked full syncs since its start is reported, unless this leader knows that the
+ * process has lost nothing.
  */
 final class RestartedPrimaries {
     private static final String CODE = "PRIMARY_RESTARTED";
 
     private final LoopContext context;
     private final LossNotes notes;
-    /** By shard, the run id of a primary that was running before Slotkeeper was responsible for any writes to it. */
+    /** By shard, the run ID of a primary that was already running before Slotkeeper was responsible for its writes. */
     private final Map<String, String> initialRuns = new HashMap<>();
 
     RestartedPrimaries(LoopContext context) {
@@ -66,7 +67,10 @@ final class RestartedPrimaries {
                         + " continues with the data from its disk. " + loss(now, previous));
     }
 
-    /** A replica that was promoted by hand blocks full syncs too, although it has not restarted. */
+    /**
+     * Returns whether this process was already verified. A manually promoted replica blocks full syncs too, although it
+     * has not restarted.
+     */
     private static boolean wasInUse(NodeView former, NodeView now) {
         return former.runId().equals(now.runId()) && !former.isUnproven();
     }

@@ -5,7 +5,7 @@ package io.slotkeeper.core.repair;
  * {@link RepairRule}s of that node.
  */
 enum SlotRepair {
-    // runs in a pause, delay, timeout, validity; times in milliseconds
+    // Arguments: whether it runs in a maintenance pause, delay, timeout, validity. Times are in milliseconds.
 
     /** Valkey redirects an import to the source's successor at once, unless it has forgotten that node. The delay covers two heartbeats. */
     END_STALE_IMPORT(true, 300, 2000, 2000),
@@ -31,12 +31,15 @@ enum SlotRepair {
         this.validMillis = validMillis;
     }
 
-    /** How long the problem has to last before it is repaired. */
+    /** Returns how long the problem has to last before it is repaired. */
     long delayMillis() {
         return delayMillis;
     }
 
-    /** Whether the delay starts again when the affected slots change: the operator may be opening them. */
+    /**
+     * Returns whether the delay restarts when the affected slots change, because the operator may still be opening
+     * them.
+     */
     boolean awaitsStableSlots() {
         return this == CLOSE_ON_REPLICAS;
     }
@@ -45,12 +48,12 @@ enum SlotRepair {
         return runsInPause;
     }
 
-    /** How long the leader waits for the agent's reply. */
+    /** Returns how long the leader waits for the agent's reply. */
     long timeoutMillis() {
         return timeoutMillis;
     }
 
-    /** How long after sending the agent may still run the command. */
+    /** Returns how long after sending the agent may still run the command. */
     long validMillis() {
         return validMillis;
     }

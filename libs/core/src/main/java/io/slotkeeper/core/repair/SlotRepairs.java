@@ -28,7 +28,7 @@ public final class SlotRepairs {
     }
 
     public void tick() {
-        // These two keep track of the nodes during a pause too.
+        // These two track the nodes during a maintenance pause too.
         outdatedCopies.tick();
         orphanSlots.watch();
         offer(SlotRepair.END_STALE_IMPORT, view -> StaleSlotStates.endStaleImports(context, view.primary()));

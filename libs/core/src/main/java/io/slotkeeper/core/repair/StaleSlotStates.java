@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Finds IMPORTING and MIGRATING states that Valkey keeps after a change of primary, and returns the commands that clear them. */
 final class StaleSlotStates {
-    /** Each slot waits for the replicas, for a millisecond or more. */
+    /** The limit per command. Each {@code CLUSTER SETSLOT} waits for the replicas, for a millisecond or more. */
     private static final int MAX_SLOTS_PER_COMMAND = 500;
 
     private StaleSlotStates() {}
@@ -62,8 +62,9 @@ final class StaleSlotStates {
     }
 
     /**
-     * Closes slots that are open on a replica and not on its primary. A replica keeps the states that it had as a primary and those whose end it has
-     * missed. It accepts slot commands only from its primary, so the command goes there.
+     * Closes slots that are open on a replica but not on its primary. A replica keeps the states that it had as a
+     * primary, and states whose end it has missed. It accepts slot commands only from its primary, so the command goes
+     * there.
      */
     static Optional<Order> closeOnReplicas(ShardView view) {
         if (view.orphans().isEmpty()

@@ -28,17 +28,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Has nodes believe in the owners of all slots when they hold on to former ones. A node that was down while slots moved may do that for
- * ever on Redis 6.2: it believes whoever had a slot as long as that one's config epoch is the higher one, whether it still claims the slot or
- * not. It could not be promoted, and as soon as the former owner takes a new epoch it would have the present one give the slots up, with
- * all keys.
+ * Corrects nodes that still attribute slots to their former owners.
  *
- * <p>So the primaries renew their claims one after the other, the one with the lowest config epoch first: who is taken for the owner of
- * another one's slots has a higher epoch than that one, and must not raise it before.
+ * <p>On Redis 6.2, a node that was down during a migration can keep such a view forever. It trusts the former owner as
+ * long as that node has the higher config epoch, even if it no longer claims the slot. The stale node cannot be
+ * promoted. As soon as the former owner takes a new epoch, the stale node would also make the current owner give up the
+ * slots and their keys.
+ *
+ * <p>The primaries therefore raise their config epochs one after another, lowest epoch first. The order matters: a
+ * former owner has a higher epoch than the current owner, and must not raise it before the current owner does.
  */
 final class StaleSlotViews {
     private static final long TURN_MILLIS = 1000;
-    /** It did not help: somebody else has to look. */
+    /** The backoff after a round that did not help. The operator has to investigate. */
     private static final long REST_MILLIS = 600_000;
 
     private final LoopContext context;
@@ -49,7 +51,7 @@ final class StaleSlotViews {
     private final Set<NodeId> renewed = new HashSet<>();
     private boolean ordering;
     private boolean told;
-    /** How often all have renewed their claims, in vain. */
+    /** The number of complete rounds that did not help. */
     private int rounds;
 
     StaleSlotViews(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
@@ -79,7 +81,7 @@ final class StaleSlotViews {
                         Effect.Note.Level.WARNING,
                         mistaken.get(),
                         "OLD_VIEW_KEPT",
-                        " still holds on to former owners of slots. Look whether the other nodes reach its cluster bus port.");
+                        " still attributes slots to their former owners, although all primaries have announced their slots again. Check that the other nodes can reach its cluster bus port.");
             }
         }
         if (!told) {
@@ -88,7 +90,7 @@ final class StaleSlotViews {
                     Effect.Note.Level.INFO,
                     mistaken.get(),
                     "OLD_VIEW",
-                    " holds on to former owners of slots; all primaries renew their claims.");
+                    " attributes slots to their former owners. All primaries will announce their slots again with a higher config epoch.");
         }
         primaries()
                 .filter(shard -> !renewed.contains(shard.primary().id()))
@@ -108,7 +110,7 @@ final class StaleSlotViews {
         return ClaimTable.epochOf(context.sight(shard.primary()));
     }
 
-    /** A new config epoch, and a handshake with everybody, which carries it. */
+    /** Raises the primary's config epoch, and spreads it by a handshake with all nodes. */
     private void renew(Shard shard) {
         Node primary = shard.primary();
         if (!mayOrder(primary)) {
@@ -128,7 +130,7 @@ final class StaleSlotViews {
         });
     }
 
-    /** Nobody else may have been promoted meanwhile: a former primary must renew nothing. */
+    /** Returns whether the node is certain to still be the primary. A former primary must never raise its epoch. */
     private boolean mayOrder(Node primary) {
         return leases.mayOrder(primary)
                 && leases.isLeadershipFresh()
@@ -145,11 +147,14 @@ final class StaleSlotViews {
         context.note(level, shard, code, context.sight(node).name() + text);
     }
 
-    private void order(Shard shard, Order order, Consumer<CommandOutcome> then) {
-        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, order), then);
+    private void order(Shard shard, Order command, Consumer<CommandOutcome> then) {
+        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, command), then);
     }
 
-    /** A node that believes something else than all primaries say of themselves; none unless those agree with the map, and nothing moves. */
+    /**
+     * Returns a node whose view of the slot owners differs from the primaries' own claims. The result is empty unless
+     * those claims match the slot map and no operation is unfinished.
+     */
     private Optional<Node> mistaken() {
         if (context.state().operations().hasLive() || allAgree() || !primaries().allMatch(this::isSettled)) {
             return Optional.empty();

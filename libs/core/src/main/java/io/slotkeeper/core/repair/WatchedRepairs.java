@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says what an observed cluster has to be repaired of, once for each node and need. The nodes get {@link #LASTS_MILLIS}: gossip
- * settles much, and the map follows who owns what. What settings they lack is told by the dry run of an adoption.
+ * Reports the repairs that an observed cluster would need, once per node and problem.
+ *
+ * <p>A problem has to last for {@link #LASTS_MILLIS} first, because gossip resolves many of them and the slot map
+ * follows changes of ownership. Missing settings are reported by the dry run of an adoption instead.
  */
 public final class WatchedRepairs {
     static final long LASTS_MILLIS = 5000;
@@ -31,10 +33,10 @@ public final class WatchedRepairs {
             RepairRule.FOLLOW);
 
     private final LoopContext context;
-    /** By agent. */
+    /** The current problem of each node, by agent. */
     private final Map<String, Need> needs = new HashMap<>();
 
-    /** What is wrong with a node since when, and whether people were told. */
+    /** A node's problem, when it began, and whether it has been reported. */
     private record Need(String problem, long sinceNanos, boolean told) {}
 
     public WatchedRepairs(LoopContext context) {
@@ -62,7 +64,7 @@ public final class WatchedRepairs {
         return open.isEmpty()
                 ? RepairRule.first(new RepairCase(context, view, sight, reported), rule -> !TOLD.contains(rule))
                         .map(RepairRule::problem)
-                : Optional.of("has open slots, " + open);
+                : Optional.of("has slots " + open + " in the IMPORTING or MIGRATING state");
     }
 
     private void note(Shard shard, NodeSight sight, String problem) {
@@ -76,7 +78,7 @@ public final class WatchedRepairs {
                     Level.WARNING,
                     shard.id(),
                     "WOULD_REPAIR",
-                    sight.name() + " " + problem + "; Slotkeeper is not in charge and leaves it to the nodes.");
+                    sight.name() + " " + problem + ". Slotkeeper only observes this cluster and does not repair it.");
         }
     }
 }
