@@ -29,29 +29,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Observes, adopts and releases a cluster. What is done next hangs on the charge in the log and on what the nodes report, so
- * the next leader goes on where this one stopped.
+ * Observes, adopts and releases a cluster. The next step depends only on the management mode in the log and on the node
+ * reports, so a new leader resumes where the previous one stopped.
  *
  * <pre>
- * charge         wish     what happens                                                        next charge
- * IN_CHARGE      observe  there is no shard yet: the nodes are read as they are               OBSERVING
- *                adopt    there is no shard yet: the nodes are checked and read               TAKING_OVER
- *                release  no election or operation is under way, see {@link ReleaseCheck}     HANDING_BACK
- *                always   agents obey another group: nothing is done, and without operations    OBSERVING
- * OBSERVING      adopt    the nodes are checked and read                                      TAKING_OVER
- *                always   the map follows the nodes, see {@link ClusterReading}               OBSERVING
- * TAKING_OVER    always   an era has begun, and every node that runs is configured            IN_CHARGE
- *                release  or not every node is configured in {@link #TAKE_OVER_WITHIN_MILLIS}  HANDING_BACK
- * HANDING_BACK   always   every agent is told to let go, see {@link HandBack}; none is left   OBSERVING
- *                always   a primary has died or restarted since the request                   TAKING_OVER
+ * mode          request  condition or action                                       next mode
+ * IN_CHARGE     observe  no shard exists yet: read the nodes' topology             OBSERVING
+ *               adopt    no shard exists yet: check the nodes, read the topology   TAKING_OVER
+ *               release  no election or operation, see {@link ReleaseCheck}        HANDING_BACK
+ *               (none)   the agents obey another coordinator group, and no         OBSERVING
+ *                        operation is unfinished; the nodes are not touched
+ * OBSERVING     adopt    check the nodes, read the topology                        TAKING_OVER
+ *               (none)   the map follows the nodes, see {@link ClusterReading}     OBSERVING
+ * TAKING_OVER   (none)   a new coordinator generation has begun, and every         IN_CHARGE
+ *                        running node is configured
+ *               release  as from IN_CHARGE                                         HANDING_BACK
+ *               (none)   not done within {@link #TAKE_OVER_WITHIN_MILLIS}          HANDING_BACK
+ * HANDING_BACK  (none)   every agent has released its node, see {@link HandBack}   OBSERVING
+ *               (none)   a primary has died or restarted since the request         TAKING_OVER
  * </pre>
  */
 public final class Adoption {
     static final long TAKE_OVER_WITHIN_MILLIS = 30_000;
-    /** A failover of the nodes' own shows in several reports, one after the other. */
+    /**
+     * How long the topology must be stable before the slot map follows. A native failover shows up in several
+     * successive heartbeats.
+     */
     static final long SETTLED_MILLIS = 300;
 
-    /** A coordinator of an earlier release cannot read that an era begins: then the group goes on without one. */
+    /**
+     * How long to wait for a new coordinator generation. A coordinator of an earlier release cannot read that record,
+     * and the group then continues without it.
+     */
     private static final long ERA_BEGINS_WITHIN_MILLIS = 3000;
 
     private static final long TIMEOUT_MILLIS = 3000;
@@ -92,12 +101,12 @@ public final class Adoption {
 
     private void observe(long requestId, boolean dryRun) {
         if (charge() == Charge.OBSERVING) {
-            answer(requestId, "Slotkeeper observes already.");
+            answer(requestId, "Slotkeeper is already observing the cluster.");
         } else if (charge() != Charge.IN_CHARGE || !isEmpty()) {
             context.refuse(
                     requestId,
                     RefusalCode.ALREADY_IN_CHARGE,
-                    "Slotkeeper is " + charge().words() + "; hand the cluster back first: `slotkeeper release`");
+                    "Slotkeeper is " + charge().words() + "; release the cluster first with `slotkeeper release`");
         } else {
             Optional<List<Shard>> reading = ClusterReading.read(context.state().map(), sights());
             if (reading.filter(this::isCompleteEnough).isEmpty()) {
@@ -114,7 +123,10 @@ public final class Adoption {
         }
     }
 
-    /** Slots without an owner may belong to a node whose agent is silent. A map without them would mislead clients. */
+    /**
+     * Returns whether the topology can be published. Slots without an owner may belong to a node whose agent is silent,
+     * and a slot map without them would mislead clients.
+     */
     private boolean isCompleteEnough(List<Shard> shards) {
         int slots = shards.stream().mapToInt(shard -> shard.slots().size()).sum();
         return slots == KeySlot.SLOTS
@@ -127,8 +139,7 @@ public final class Adoption {
             context.refuse(
                     requestId,
                     RefusalCode.ADOPTION_REFUSED,
-                    "no agent has presented a node with slots, or nodes disagree about them; start an agent beside"
-                            + " every node, and see redis-cli --cluster check");
+                    "no agent has reported a node that owns slots, or the nodes disagree about the owners; start an agent for" + " every node, and run `redis-cli --cluster check`");
         } else {
             refuseAdoption(requestId, absences, "");
         }
@@ -167,7 +178,7 @@ public final class Adoption {
                         + agreement.map(Agreement::text).orElse("");
                 change(requestId, dryRun, Charge.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
             } else {
-                refuseAdoption(requestId, List.of("The cluster has just changed; try again."), "");
+                refuseAdoption(requestId, List.of("The cluster changed during the check; try again."), "");
             }
         });
     }
@@ -180,17 +191,16 @@ public final class Adoption {
 
     private void release(long requestId, boolean dryRun) {
         if (charge() == Charge.OBSERVING || charge() == Charge.HANDING_BACK) {
-            answer(requestId, "Slotkeeper is " + charge().words() + " already.");
+            answer(requestId, "Slotkeeper is already " + charge().words() + ".");
         } else if (isEmpty()) {
             context.refuse(
-                    requestId, RefusalCode.CLUSTER_NOT_FORMED, "there are no shards; there is nothing to hand back");
+                    requestId, RefusalCode.CLUSTER_NOT_FORMED, "the cluster has no shards, so there is nothing to release");
         } else if (!context.state().elections().isEmpty()
                 || context.state().operations().hasLive()) {
             context.refuse(
                     requestId,
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "a primary is being elected, or an operation has not ended; wait for its end, or abort it"
-                            + " (slotkeeper operations)");
+                    "a failover, switchover or operation is in progress; wait for it to end, or abort the operation" + " (see `slotkeeper operations`)");
         } else {
             releaseUnlessObjected(requestId, dryRun);
         }
@@ -219,7 +229,7 @@ public final class Adoption {
                         () -> answer(requestId, text)));
     }
 
-    /** Empty when the map says the same. */
+    /** Returns the shards, or an empty list if they equal those in the slot map. */
     private List<Shard> changed(List<Shard> shards) {
         return shards.equals(List.copyOf(context.state().map().shards())) ? List.of() : shards;
     }
@@ -256,19 +266,24 @@ public final class Adoption {
         }
     }
 
-    /** This group has come back after another one took its place: clients that still ask it are to hear what is so. */
+    /**
+     * Switches to observing, because another coordinator group took over while this one was away. Clients that still
+     * query this group then get the real topology.
+     */
     private void yieldToOthers() {
         if (!isEmpty() && !context.state().operations().hasLive()) {
             context.propose(record(
                     Charge.OBSERVING,
                     List.of(),
                     "SUPERSEDED",
-                    "The agents obey another group of coordinators, which has taken the nodes over. This one observes from"
-                            + " now on; stop it, or take the nodes back with `slotkeeper adopt`."));
+                    "Another coordinator group has taken over the nodes, and the agents obey that group. This group now only" + " observes. Stop it, or take the nodes back with `slotkeeper adopt`."));
         }
     }
 
-    /** Agents may have obeyed other coordinators, whose terms and epochs were higher than those of this group. */
+    /**
+     * Begins a new coordinator generation, and returns whether the adoption may continue. The agents may have obeyed
+     * other coordinators with higher terms and epochs than this group has.
+     */
     private boolean outranksAll() {
         if (!eraBegun) {
             context.beginEra();
@@ -276,7 +291,7 @@ public final class Adoption {
         return eraBegun || context.now().millisSince(chargeSinceNanos) > ERA_BEGINS_WITHIN_MILLIS;
     }
 
-    /** The map follows the nodes, once they have said the same for a while. */
+    /** Updates the slot map from the nodes, once their reports have been stable for a while. */
     private void follow() {
         List<Shard> reading = ClusterReading.read(context.state().map(), sights())
                 .map(this::changed)
@@ -290,7 +305,7 @@ public final class Adoption {
                     Charge.OBSERVING,
                     reading,
                     "OBSERVED",
-                    "The nodes have changed the cluster by themselves: " + CustodyTexts.shards(reading)));
+                    "The topology has changed outside Slotkeeper: " + CustodyTexts.shards(reading)));
         }
     }
 
@@ -300,7 +315,8 @@ public final class Adoption {
         }
         List<NodeSight> left = nodesOfMap().stream()
                 .map(context::sight)
-                // Its replica leaves failovers to Slotkeeper already; what comes back is configured then.
+                // Skip nodes that are down: their replicas already leave failovers to Slotkeeper, and they are
+                // configured when they return.
                 .filter(s -> !s.isIn(ProcessState.GONE))
                 .filter(s -> s.view().filter(v -> s.isUp() && v.configured()).isEmpty())
                 .toList();
@@ -309,16 +325,13 @@ public final class Adoption {
                     Charge.IN_CHARGE,
                     List.of(),
                     "ADOPTED",
-                    "Slotkeeper is in charge: the automatic failover of all nodes is switched off, their former settings"
-                            + " are in the log."));
+                    "Slotkeeper now manages the cluster. The built-in automatic failover is disabled on all nodes, and their previous settings" + " are saved for `slotkeeper release`."));
         } else if (context.now().millisSince(chargeSinceNanos) > TAKE_OVER_WITHIN_MILLIS) {
             context.propose(record(
                     Charge.HANDING_BACK,
                     List.of(),
                     "ADOPTION_FAILED",
-                    "Not every node could be configured: "
-                            + left.stream().map(NodeSight::name).collect(Collectors.joining(", "))
-                            + ". The former settings are restored."));
+                    "The adoption failed, because these nodes could not be configured within " + TAKE_OVER_WITHIN_MILLIS / 1000 + " s: " + left.stream().map(NodeSight::name).collect(Collectors.joining(", ")) + ". Slotkeeper is restoring the previous settings."));
         }
     }
 
@@ -337,17 +350,17 @@ public final class Adoption {
                     Charge.OBSERVING,
                     List.of(),
                     "RELEASED",
-                    "The nodes have their former settings and their own failover back; Slotkeeper observes."));
+                    "The cluster is released. The nodes have their previous settings and handle failovers themselves again. Slotkeeper only observes."));
         }
     }
 
-    private void order(Node node, Order order, Consumer<CommandOutcome> then) {
+    private void order(Node node, Order command, Consumer<CommandOutcome> then) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
         context.send(
                 node,
                 shard.map(Shard::id).orElse(""),
                 shard.map(context.state()::nextElectionEpoch).orElse(0L),
-                order,
+                command,
                 Long.MAX_VALUE,
                 TIMEOUT_MILLIS,
                 then);

@@ -16,15 +16,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What speaks against taking a running cluster over. Every objection names the node, the rule and the remedy.
+ * Checks whether a running cluster can be adopted. Each problem names the node, the rule and the remedy.
  *
- * <pre>
- * there are nodes, their agents live and the nodes answer; spares do not count, see {@link #members}
- * all run the same version
- * all are connected, know as many nodes as have agents, and agree about the owner of every slot
- * every slot has an owner, and none is on its way
- * every replica follows a primary, not a replica, and is in sync
- * </pre>
+ * <ul>
+ *   <li>There are nodes, their agents are alive, and the nodes respond. Spares do not count; see {@link #members}.
+ *   <li>All nodes run the same server version.
+ *   <li>All nodes are connected, know exactly as many nodes as have agents, and agree on the owner of every slot.
+ *   <li>Every slot has an owner, and no slot is being migrated.
+ *   <li>Every replica replicates from a primary, not from another replica, and is in sync.
+ * </ul>
  */
 public final class AdoptionCheck {
     private static final String CHECK = "redis-cli --cluster check";
@@ -40,21 +40,24 @@ public final class AdoptionCheck {
     /**
      * Checks the nodes.
      *
-     * @param sights of all nodes that agents have presented
-     * @return objections, one sentence each; empty when nothing speaks against it
+     * @param sights all nodes that agents have registered
+     * @return the problems, one sentence each; empty if the cluster can be adopted
      */
     public static List<String> objections(List<NodeSight> sights) {
         return new AdoptionCheck(sights).check();
     }
 
-    /** Only the objections to nodes that cannot be asked. */
+    /** Returns only the problems of nodes that cannot be queried. */
     static List<String> absences(List<NodeSight> sights) {
         AdoptionCheck check = new AdoptionCheck(sights);
         sights.forEach(check::checkPresent);
         return List.copyOf(check.objections);
     }
 
-    /** The nodes of the cluster: one that is empty and knows nobody is a spare, unless all are. */
+    /**
+     * Returns the nodes that belong to the cluster. An empty node that knows no other node is a spare, unless all nodes
+     * are like that.
+     */
     public static List<NodeSight> members(List<NodeSight> sights) {
         List<NodeSight> members =
                 sights.stream().filter(sight -> !isAlone(sight)).toList();
@@ -68,7 +71,7 @@ public final class AdoptionCheck {
                         .isPresent();
     }
 
-    /** A node that knows more nodes than have agents, if there is one. */
+    /** Returns a node that knows more nodes than have agents, if there is one. */
     public static Optional<NodeSight> knowsMore(List<NodeSight> sights) {
         return sights.stream()
                 .filter(s ->
@@ -78,7 +81,7 @@ public final class AdoptionCheck {
 
     private List<String> check() {
         if (sights.isEmpty()) {
-            return List.of("No agent has presented a node; start an agent beside every node of the cluster.");
+            return List.of("No agent has registered a node; start an agent for every node of the cluster.");
         }
         sights.forEach(this::checkPresent);
         if (objections.isEmpty()) {
@@ -93,13 +96,13 @@ public final class AdoptionCheck {
 
     private void checkPresent(NodeSight sight) {
         if (!sight.agentAlive()) {
-            object(sight, "is not guarded: its agent is silent; start the agent again");
+            object(sight, "has an agent that has stopped sending heartbeats; restart the agent");
         } else if (sight.isUnusable()) {
             object(
                     sight,
                     "cannot be used: " + sight.report().orElseThrow().problem().text());
         } else if (!sight.isUp() || sight.view().isEmpty()) {
-            object(sight, "does not answer; start it, or have all others forget it and stop its agent");
+            object(sight, "does not respond; start it, or remove it with CLUSTER FORGET on all other nodes and stop its agent");
         }
     }
 
@@ -119,24 +122,22 @@ public final class AdoptionCheck {
         if (view.knownNodes() != sights.size()) {
             object(
                     sight,
-                    "knows " + view.knownNodes() + " nodes, and agents are beside " + sights.size()
-                            + "; every node of the cluster, and no other, needs an agent of its own");
+                    "knows " + view.knownNodes() + " cluster nodes, but " + sights.size() + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
         }
         if (!view.looseEnds().lostPeers().isEmpty()) {
             object(
                     sight,
-                    "has no connection to " + view.looseEnds().lostPeers() + "; wait until " + CHECK + " is clean");
+                    "has no cluster bus link to " + view.looseEnds().lostPeers() + "; wait until `" + CHECK + "` reports no errors");
         }
         for (OpenSlotGroup open : view.looseEnds().openSlots()) {
             object(
                     sight,
-                    "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " open (" + open.direction()
-                            + "); end the move, or run" + " redis-cli --cluster fix");
+                    "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " in the " + open.direction() + " state; complete the migration, or run `redis-cli --cluster fix`");
         }
         if (view.viewDigest() != digest || !view.clusterOk()) {
             object(
                     sight,
-                    "does not agree with what the nodes say of their own slots; wait until " + CHECK + " is clean");
+                    "reports cluster_state:fail or disagrees with the primaries about slot owners; wait until `" + CHECK + "` reports no errors");
         }
         if (view.role() == NodeRole.REPLICA) {
             checkReplica(sight, view);
@@ -149,16 +150,16 @@ public final class AdoptionCheck {
         if (primary.filter(p -> p.isUpAs(NodeRole.PRIMARY)).isEmpty()) {
             object(
                     sight,
-                    "follows a node that is no primary with an agent; have it follow a primary: CLUSTER REPLICATE");
+                    "replicates from a node that is not a primary or has no agent; attach it to a primary with CLUSTER REPLICATE");
         } else if (!view.linkUp() || !view.synced()) {
-            object(sight, "is not in sync with its primary; wait until it is");
+            object(sight, "is not in sync with its primary; wait until the sync completes");
         }
     }
 
     private void checkSlots() {
         SlotSet missing = SlotSet.all().minus(claims.values().stream().reduce(SlotSet.empty(), SlotSet::union));
         if (!missing.isEmpty()) {
-            objections.add("Slots " + missing + " have no owner; assign them first: redis-cli --cluster fix.");
+            objections.add("Slots " + missing + " have no owner; assign them first with `redis-cli --cluster fix`.");
         }
     }
 

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Agents that are heard, but whose nodes are not in the log yet. People start agents and go on at once, so what needs all nodes waits a moment for
- * these. Belongs to one leadership.
+ * Tracks agents that send heartbeats but whose nodes are not registered in the log yet.
+ *
+ * <p>Operators often run a command right after starting the agents, so a request that needs all nodes waits briefly for
+ * them. Each leadership has its own instance.
  */
 final class Arrivals {
     private static final long WAIT_MILLIS = 2000;
@@ -28,7 +30,10 @@ final class Arrivals {
         this.context = context;
     }
 
-    /** Runs it once nobody is arriving any more, which may be now, or after {@link #WAIT_MILLIS}. */
+    /**
+     * Runs the callback as soon as no registration is pending, which may be at once, or after {@link #WAIT_MILLIS} at
+     * the latest.
+     */
     void await(Runnable then) {
         waiters.add(new Waiter(context.now().nanos(), then));
         tick();
@@ -45,17 +50,18 @@ final class Arrivals {
                 || unregistered().noneMatch(report -> report.problem() == NodeProblem.NONE);
     }
 
-    /** A sentence for every agent that has presented no node: to start one beside that node would be no remedy. */
+    /**
+     * Returns one sentence for each agent that has not registered a node. The usual advice to start an agent would not
+     * help there.
+     */
     List<String> objections() {
         return unregistered().map(Arrivals::objection).sorted().toList();
     }
 
     private static String objection(AgentReport report) {
-        String server = "The server " + report.identity().host() + ":"
-                + report.identity().port() + " beside agent "
-                + report.identity().name();
+        String server = "The server " + report.identity().host() + ":" + report.identity().port() + " of agent " + report.identity().name();
         return report.problem() == NodeProblem.NONE
-                ? server + " has not answered yet; start it, or correct the agent's --redis."
+                ? server + " has not responded yet; start it, or correct the agent's --redis option."
                 : server + " cannot be used: " + report.problem().text() + ".";
     }
 

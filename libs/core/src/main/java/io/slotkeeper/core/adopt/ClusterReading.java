@@ -19,15 +19,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The shards as the nodes themselves have formed them.
+ * Derives the shards from what the nodes report about themselves.
  *
- * <pre>
- * primary   a node that is up, says so, and owns slots; or that owns none and was the primary before, or is new
- * id        that of the shard that the node was in; for others the next free number, in the order of their lowest slots
- * replicas  nodes that follow it; and those that cannot be asked, where they were before
- * epoch     one more when the primary is another one
- * unasked   a shard whose primary cannot be asked, and whose slots nobody else claims, stays as it was
- * </pre>
+ * <ul>
+ *   <li>A primary is a node that is up, reports that role and owns slots. A primary without slots counts if it was its
+ *       shard's primary before, or is new.
+ *   <li>A shard keeps the ID of the shard that its primary was in. New shards get the next free number, in the order of
+ *       their lowest slots.
+ *   <li>The replicas are the nodes that replicate from the primary. Unreachable nodes stay in their previous shard.
+ *   <li>The shard epoch increases by one when the primary changes.
+ *   <li>A shard whose primary is unreachable stays as it was, with the slots that no other node claims.
+ * </ul>
  */
 public final class ClusterReading {
     private final SlotMap before;
@@ -40,10 +42,11 @@ public final class ClusterReading {
     }
 
     /**
-     * Reads the shards.
+     * Derives the shards.
      *
-     * @param before the slot map as known until now
-     * @return empty while the nodes do not make sense together: two claim one slot, or a replica's primary is not known
+     * @param before the slot map as known so far
+     * @return empty while the reports are inconsistent: two nodes claim the same slot, or a replica's primary is
+     *     unknown
      */
     public static Optional<List<Shard>> read(SlotMap before, List<NodeSight> sights) {
         return new ClusterReading(before, sights).read();

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What people are told of a cluster that is observed, adopted or released. */
+/**
+ * Builds the texts that the operator sees when a cluster is observed, adopted or released. The CLI breaks lines at
+ * {@code "; "}.
+ */
 final class CustodyTexts {
     private CustodyTexts() {}
 
@@ -32,7 +35,7 @@ final class CustodyTexts {
                         .collect(Collectors.joining(", ", replicas.size() == 1 ? "replica " : "replicas ", ""));
     }
 
-    /** The settings that the nodes will get. */
+    /** Describes the settings that an adoption changes on the nodes. */
     static String takeOver(List<NodeSight> sights) {
         return changes(sights, "", sight -> sight.view()
                         .map(view -> view.config().toBeChanged()))
@@ -40,11 +43,11 @@ final class CustodyTexts {
                 + "` to each server's command line: it protects the data of a node that restarts (docs/adopt.md).";
     }
 
-    /** The settings that they will get back. */
+    /** Describes the settings that a release restores on the nodes. */
     static String release(List<NodeSight> sights, Custody custody) {
         String changes = changes(sights, " back", sight -> sight.view()
                 .map(view -> view.config().changesTo(custody.former(sight.id()).settings())));
-        return "The nodes fail over by themselves from then on." + changes + bootGuards(sights);
+        return "After the release, the nodes handle failovers themselves." + changes + bootGuards(sights);
     }
 
     private static String bootGuards(List<NodeSight> sights) {
@@ -58,7 +61,7 @@ final class CustodyTexts {
                         + " before the next restart: without Slotkeeper such a node never accepts writes.";
     }
 
-    /** Nodes that get the same are named together. */
+    /** Describes the changed settings. Nodes with the same changes are listed together. */
     private static String changes(List<NodeSight> sights, String back, Function<NodeSight, Optional<String>> changeOf) {
         Map<String, List<String>> nodes = new TreeMap<>();
         sights.forEach(sight -> changeOf.apply(sight)

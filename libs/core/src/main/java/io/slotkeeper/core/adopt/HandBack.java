@@ -16,25 +16,27 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells the agents of a cluster that is handed back to let go of their nodes. So it does the agent of a node that is down, although it can set
- * nothing: it would fence the next process, and nobody would lift that. Belongs to one leadership.
+ * Sends the release command to the agents of a cluster that is being released.
+ *
+ * <p>The agent of a node that is down gets the command too, although it cannot restore any settings. Otherwise it would
+ * fence the node's next process, and no leader would lift that fence. Each leadership has its own instance.
  */
 final class HandBack {
     private static final long TIMEOUT_MILLIS = 3000;
 
     private final LoopContext context;
     private final Set<NodeId> underWay = new HashSet<>();
-    /** Their agents have had the order, whatever they could do at the node. */
+    /** The nodes whose agents have received the command, whether or not they could apply it. */
     private final Set<NodeId> told = new HashSet<>();
 
-    /** Primaries that ran, with a replica, when the release began. */
+    /** The primaries that were up, with a replica that was up, when the release began. */
     private final Set<NodeId> runningPrimaries = new HashSet<>();
 
     HandBack(LoopContext context) {
         this.context = context;
     }
 
-    /** Orders what is left to do; returns whether nothing is. */
+    /** Sends the commands that are still needed. Returns true when the release is complete. */
     boolean advance() {
         boolean done = underWay.isEmpty();
         for (Shard shard : context.state().map().shards()) {
@@ -51,7 +53,7 @@ final class HandBack {
     }
 
     /**
-     * The management mode has changed: a later release begins anew.
+     * Resets the state after a change of the management mode, so that a later release starts from the beginning.
      *
      * @param wasManaged whether Slotkeeper was replacing failed primaries until now
      */
@@ -65,8 +67,8 @@ final class HandBack {
     }
 
     /**
-     * Why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just died, and by then that primary may be back
-     * without its data.
+     * Returns why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just
+     * died, and by then that primary may be back without its data.
      */
     Optional<String> risk() {
         return shards().map(shard -> shard.primary().isGone()

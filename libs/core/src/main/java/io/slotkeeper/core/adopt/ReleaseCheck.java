@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What speaks against handing a cluster back. A node that is released accepts writes and feeds its replicas, so no data may hang on its doing
- * neither. Pure.
+ * Checks whether a cluster can be released safely. A released node accepts writes and serves full syncs, so no data may
+ * depend on either being blocked. All methods are pure.
  *
- * <pre>
- * every agent is heard
- * no primary holds back copies from a replica that has, or may have, what it lacks
- * no primary may turn out to be such a one
- * no former primary still claims slots, or keeps keys that its successor may lack
- * </pre>
+ * <ul>
+ *   <li>Every agent is sending heartbeats.
+ *   <li>No primary is blocking a full sync to a replica that has, or may have, data that the primary lacks.
+ *   <li>No primary may turn out to be in that state.
+ *   <li>No former primary still claims slots, or keeps keys that its successor may lack.
+ * </ul>
  */
 final class ReleaseCheck {
     private ReleaseCheck() {}
 
-    /** Objections, each with its remedy; empty when nothing speaks against it. */
+    /** Returns the problems, each with its remedy; empty if the cluster can be released. */
     static List<String> objections(List<ShardView> shards) {
         List<String> silent = shards.stream()
                 .flatMap(ShardView::nodes)
@@ -32,18 +32,19 @@ final class ReleaseCheck {
                 .toList();
         if (!silent.isEmpty()) {
             return List.of(
-                    "the agents of " + String.join(", ", silent)
-                            + " are silent or elsewhere, so their nodes cannot get their settings back; start them again, beside their nodes");
+                    "no agent is sending heartbeats for " + String.join(", ", silent) + ", so the previous settings cannot be restored there; start each missing agent again on its node's host");
         }
         return shards.stream().flatMap(ReleaseCheck::risks).toList();
     }
 
-    /** Why a release that has begun must not go on, as a clause: a primary has restarted since, and would overwrite a replica. */
+    /**
+     * Returns why a running release must stop, as a clause: a primary has restarted since it began, and would overwrite
+     * a replica.
+     */
     static Optional<String> restartedPrimary(ShardView shard) {
         return shard.replicas().stream()
                 .filter(replica -> Evidence.mayOverwrite(shard, replica))
-                .map(replica -> shard.primary().name() + " has restarted, and " + replica.name()
-                        + " may hold data that it lacks")
+                .map(replica -> shard.primary().name() + " has restarted and may lack data that " + replica.name() + " holds")
                 .findFirst();
     }
 
@@ -54,30 +55,24 @@ final class ReleaseCheck {
     private static Optional<String> risk(ShardView shard, NodeSight replica) {
         String primary = shard.primary().name();
         if (Evidence.claims(shard, replica) || Evidence.clingsToKeys(shard, replica)) {
-            return Optional.of(replica.name() + " takes itself for a primary beside " + primary
-                    + ", and Redis would drop the data of one of them; wait until it follows, or do what `slotkeeper"
-                    + " status` says");
+            return Optional.of(replica.name() + " and " + primary + " both act as the primary, and Redis would discard the data of one of them; wait until the first becomes a replica, or follow the advice in `slotkeeper" + " status`");
         }
         if (!shard.shard().slots().isEmpty() && hasUnknownData(shard.primary())) {
-            return Optional.of(primary + " does not tell what it holds, and might overwrite " + replica.name()
-                    + " with less; wait until it answers, or do what `slotkeeper status` says");
+            return Optional.of("the data on " + primary + " is unknown, and a full sync might overwrite newer data on " + replica.name() + "; wait until the primary responds, or follow the advice in `slotkeeper status`");
         }
         if (!shard.shard().slots().isEmpty() && shard.primary().isGone() && runsWithoutTakingOver(replica)) {
-            return Optional.of(primary + " is down, and might come back with less than " + replica.name()
-                    + ", which cannot take over; do what `slotkeeper status` says first");
+            return Optional.of(primary + " is down and might come back with less data than " + replica.name() + ", which Redis cannot promote; follow the advice in `slotkeeper status` first");
         }
         if (!Evidence.mayOverwrite(shard, replica)) {
             return Optional.empty();
         }
-        return Optional.of(primary + " has restarted and would overwrite " + replica.name()
-                + ", which may hold what it lacks; "
-                + (replica.isUp()
-                        ? "wait until it is known whose data counts, or do what `slotkeeper status` says"
-                        : "start that one, or take it out: `slotkeeper remove-replica "
-                                + replica.node().agent() + "`"));
+        return Optional.of(primary + " has restarted and would overwrite " + replica.name() + ", which may hold newer data; " + (replica.isUp() ? "wait until Slotkeeper has compared their data, or follow the advice in `slotkeeper status`" : "start that replica, or remove it with `slotkeeper remove-replica " + replica.node().agent() + "`"));
     }
 
-    /** It is released as soon as it answers, whatever it turns out to hold. One that is merely slow has what it had. */
+    /**
+     * Returns whether an unresponsive primary's data is unknown. It would be released as soon as it responds, whatever
+     * it holds. A primary that is only slow still has its data.
+     */
     private static boolean hasUnknownData(NodeSight primary) {
         if (primary.isUp() || primary.isGone()) {
             return false;
@@ -87,7 +82,10 @@ final class ReleaseCheck {
                 || primary.view().map(NodeView::isUnproven).orElse(true);
     }
 
-    /** Redis promotes no replica that has had no link since its start. */
+    /**
+     * Returns whether the replica may be running but Redis would not promote it. Redis never promotes a replica that
+     * has had no replication link since its start.
+     */
     private static boolean runsWithoutTakingOver(NodeSight replica) {
         return !replica.isGone()
                 && !(replica.isUp() && replica.view().filter(NodeView::synced).isPresent());

@@ -1,2 +1,5 @@
-/** Reads a cluster from what its nodes say of themselves, to observe it or to take it over. Pure. */
+/**
+ * Derives a running cluster's topology from its node reports, and observes, adopts or releases the cluster. No class
+ * here does I/O.
+ */
 package io.slotkeeper.core.adopt;

@@ -105,7 +105,7 @@ final class AclCategories {
 
     private AclCategories() {}
 
-    /** The allowed commands as a bitmap, or empty if a rule names something that Redis 7.0 does not have. */
+    /** Returns the allowed commands as a bitmap, or empty if a rule names something that Redis 7.0 does not have. */
     static Optional<BitSet> evaluate(List<String> rules) {
         BitSet allowed = new BitSet();
         for (String rule : rules) {

@@ -13,14 +13,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Normal forms of what {@code ACL LIST} prints. Only {@link #portable} is valid input to {@code ACL SETUSER}; the others are for comparison, by
- * the table below. Stateless.
+ * Normalizes the output of {@code ACL LIST}. Only {@link #portable} returns valid input for {@code ACL SETUSER}. The
+ * other forms are for comparison:
  *
- * <pre>
- * defaults that only some servers print   dropped
- * flags, passwords, key and channel patterns, selectors   compared as sets
- * command rules   compared in order, except where the order has no effect
- * </pre>
+ * <ul>
+ *   <li>Defaults that only some servers print are dropped.
+ *   <li>Flags, passwords, key patterns, channel patterns and selectors are compared as sets.
+ *   <li>Command rules are compared in order, except where the order has no effect.
+ * </ul>
  */
 public final class AclRules {
     private static final Set<String> DEFAULTS = Set.of("sanitize-payload", "alldbs", "resetchannels");
@@ -30,10 +30,11 @@ public final class AclRules {
     private AclRules() {}
 
     /**
-     * A form that is equal for the same user on different servers and versions.
+     * Returns a form that is equal for the same user on different servers and versions.
      *
-     * <p>Redis 7.0 derives the command rules from its permission bitmap, while later servers print them as they were given. So command rules are
-     * compared by the Redis 7.0 commands that they allow. Rules that name any other command or category are compared as in {@link #ordered}.
+     * <p>Redis 7.0 derives the command rules from its permission bitmap, while later servers print them as they were
+     * given. So command rules are compared by the Redis 7.0 commands that they allow. Rules that name any other command
+     * or category are compared as in {@link #ordered}.
      *
      * @param aclListLine one line of {@code ACL LIST}, starting with {@code user NAME}
      */
@@ -45,22 +46,23 @@ public final class AclRules {
     }
 
     /**
-     * A form that is equal only if the rules grant the same rights on every server. It is stricter than {@link #canonical}: use it to compare a
-     * server with itself, or before copying rules from one server to another.
+     * Returns a form that is equal only if the rules grant the same rights on every server. It is stricter than
+     * {@link #canonical}: use it to compare a server with itself, or before copying rules from one server to another.
      *
-     * @param rules a line of {@code ACL LIST} without {@code user NAME}; empty, as is the result, for a user that does not exist
+     * @param rules a line of {@code ACL LIST} without {@code user NAME}; empty, as is the result, for a user that does
+     *     not exist
      */
     public static String ordered(String rules) {
         return rules.isEmpty() ? "" : normalize(rules, AclRules::byOrder);
     }
 
     /**
-     * The same user without the defaults that some servers print and others reject, for {@code ACL SETUSER NAME reset RULES}. Never widens or
-     * narrows rights.
+     * Returns the rules for {@code ACL SETUSER NAME reset RULES}, without the defaults that some servers print and
+     * others reject. Never widens or narrows rights.
      *
-     * <p>{@code alldbs} and {@code sanitize-payload} are dropped unless they undo an earlier word. {@code resetchannels} stays: every server
-     * accepts it, and it matters with {@code acl-pubsub-default allchannels}. Restrictions such as {@code db=0} stay too, so a server that cannot
-     * enforce them rejects the user.
+     * <p>{@code alldbs} and {@code sanitize-payload} are dropped unless they undo an earlier word.
+     * {@code resetchannels} stays: every server accepts it, and it matters with {@code acl-pubsub-default allchannels}.
+     * Restrictions such as {@code db=0} stay too, so a server that cannot enforce them rejects the user.
      *
      * @param rules a line of {@code ACL LIST} without {@code user NAME}
      */
@@ -91,8 +93,8 @@ public final class AclRules {
     }
 
     /**
-     * Whether a server reads printed rules back as they were. It does not if a pattern in a selector ends with a parenthesis, which it takes
-     * for the end of the selector.
+     * Returns whether a server would parse its printed rules back unchanged. It does not if a pattern in a selector
+     * ends with a parenthesis, which the server reads as the end of the selector.
      */
     static boolean isReplayable(String rules) {
         boolean inSelector = false;
@@ -147,7 +149,10 @@ public final class AclRules {
         return word.startsWith("+") || word.startsWith("-");
     }
 
-    /** The first rule stays, because it decides about all commands that are not in the table. */
+    /**
+     * Normalizes command rules by the commands that they allow. The first rule stays, because it decides about all
+     * commands that are not in the table.
+     */
     private static String byEffect(List<String> rules) {
         return AclCategories.evaluate(rules)
                 .map(allowed -> rules.get(0) + " =" + HexFormat.of().formatHex(allowed.toByteArray()))
@@ -180,7 +185,7 @@ public final class AclRules {
                         || other.equals(container(one)));
     }
 
-    /** {@code config} for {@code config|get}; any other command is returned unchanged. */
+    /** Returns {@code config} for {@code config|get}, and any other command unchanged. */
     static String container(String command) {
         int bar = command.indexOf('|');
         return bar < 0 ? command : command.substring(0, bar);

@@ -12,10 +12,11 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
- * What the nodes of a running cluster have alike, so that it can be declared for all of them when it is taken over. Immutable.
+ * The users, settings and function libraries that are identical on all nodes of a running cluster. An adoption makes
+ * these managed. Immutable.
  *
- * @param alike names with their kinds, and the value that every node has
- * @param others names that some nodes have, or have in another way, and what cannot be declared
+ * @param alike the names, with their kind prefix, and the value that every node has
+ * @param others the names that are missing or different on some nodes, or that cannot be managed
  */
 public record Agreement(SortedMap<String, String> alike, SortedSet<String> others) {
     private static final int MOST_NAMES = 20;
@@ -25,7 +26,11 @@ public record Agreement(SortedMap<String, String> alike, SortedSet<String> other
         others = Collections.unmodifiableSortedSet(new TreeSet<>(others));
     }
 
-    /** @param declarable whether a name and its value may be declared */
+    /**
+     * Compares the nodes.
+     *
+     * @param declarable tests whether a name and its value can be managed
+     */
     static Agreement of(Collection<Belongings> nodes, BiPredicate<String, String> declarable) {
         SortedMap<String, String> alike = new TreeMap<>();
         nodes.forEach(node -> alike.putAll(node.values()));
@@ -46,10 +51,12 @@ public record Agreement(SortedMap<String, String> alike, SortedSet<String> other
         return name.startsWith(Declared.USER) ? AclRules.ordered(value) : value;
     }
 
-    /** What will be declared and what will not, in sentences that begin with a blank; empty when there is nothing to tell. */
+    /**
+     * Describes what will and will not be managed, in sentences that each begin with a space; empty if there is nothing
+     * to report.
+     */
     public String text() {
-        return sentence(" All nodes have this alike, and it is declared for later ones too: ", alike.keySet())
-                + sentence(" Not alike on all nodes, and left as it is: ", others);
+        return sentence(" Identical on all nodes, and from now on managed for all current and future nodes: ", alike.keySet()) + sentence(" Left unmanaged (different between nodes, or not manageable): ", others);
     }
 
     private static String sentence(String beginning, Collection<String> names) {

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Sends declarations to agents, and tracks which agents can receive them and when each last did. */
+/**
+ * Sends the managed users, settings and functions to agents. Tracks which agents support them, and when each agent was
+ * last updated.
+ */
 final class DeclarationAgents {
     static final long TIMEOUT_MILLIS = 3000;
 
@@ -39,7 +42,7 @@ final class DeclarationAgents {
         return sight.isUp() ? sight.condition() : Optional.empty();
     }
 
-    /** Whether the agent has reported which declarations its node has. */
+    /** Returns whether the agent has reported which revision of the managed configuration its node has. */
     boolean keepsDeclarations(Node node) {
         return conditionOf(node)
                 .filter(condition -> condition.declaredRevision().isPresent())
@@ -55,7 +58,7 @@ final class DeclarationAgents {
         handledNanos.put(node.id(), context.now().nanos());
     }
 
-    /** Whether the node's condition may still date from before it was last handled. */
+    /** Returns whether the node's reported condition may still predate its last update. */
     boolean wasJustHandled(Node node) {
         Long nanos = handledNanos.get(node.id());
         return nanos != null && context.now().millisSince(nanos) < RETRY_MILLIS;

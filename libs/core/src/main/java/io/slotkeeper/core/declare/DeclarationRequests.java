@@ -18,14 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Handles requests to change a declaration.
+ * Handles requests to change a managed user, setting or function library.
  *
- * <pre>
- * 1 query the nodes, if the decision depends on them   {@link UndeclaredUser}, {@link MemoryRules}
- * 2 check the resulting value                          {@link DeclarationRules}; a dry run ends here, after a syntax check of a user
- * 3 apply it to one node                               a value that the server rejects never enters the log
- * 4 commit it, and send it to all nodes
- * </pre>
+ * <ol>
+ *   <li>Query the nodes, if the decision depends on them; see {@link UndeclaredUser} and {@link MemoryRules}.
+ *   <li>Validate the resulting value with {@link DeclarationRules}. A dry run ends here, after a server has checked the
+ *       syntax of a user's rules.
+ *   <li>Apply the value on one node, so that a value which the server rejects never enters the log.
+ *   <li>Commit the value, and send it to all nodes.
+ * </ol>
  */
 final class DeclarationRequests {
     private final LoopContext context;
@@ -67,14 +68,14 @@ final class DeclarationRequests {
     private Optional<Result.Refused> clusterRefusal() {
         if (!context.inCharge()) {
             return Optional.of(
-                    new Result.Refused(RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes; adopt the cluster first"));
+                    new Result.Refused(RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes this cluster; adopt it first with `slotkeeper adopt`"));
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()
                 : Optional.of(
                         new Result.Refused(
                                 RefusalCode.WRONG_STATE,
-                                "some coordinator is of an earlier release, keeps the way back to one, or has not been heard; update them all and end --keep-way-back first"));
+                                "a coordinator runs an earlier release, runs with --allow-rollback, or has not reported its version; upgrade and start all coordinators without --allow-rollback first"));
     }
 
     private Optional<Result.Refused> agentRefusal(List<Node> up) {
@@ -86,9 +87,7 @@ final class DeclarationRequests {
                 .findFirst()
                 .map(node -> new Result.Refused(
                         RefusalCode.WRONG_STATE,
-                        "agent " + node.agent()
-                                + " is of an earlier release and could not keep it: update it first. Or it has just started:"
-                                + " try again in a moment"));
+                        "agent " + node.agent() + " runs an earlier release that cannot apply this change, or has just started;" + " upgrade the agent, or try again in a moment"));
     }
 
     private static boolean setsUser(MaintenanceRequest.Declare request) {
@@ -123,7 +122,7 @@ final class DeclarationRequests {
         if (complaint.isPresent()) {
             refuse(id, refused(complaint.get()));
         } else if (declared().value(name).equals(value)) {
-            done(id, sentence(name) + " is declared so already.");
+            done(id, sentence(name) + " is already managed with this value. Nothing was changed.");
         } else {
             agentRefusal(up)
                     .or(() -> memoryRefusal(request, answers))
@@ -131,7 +130,10 @@ final class DeclarationRequests {
         }
     }
 
-    /** A user that is removed stays named: a node that was away may still have it. */
+    /**
+     * Returns the new value. A removed user or library keeps an empty entry, because a node that was down may still
+     * have it.
+     */
     private static Optional<String> valueOf(MaintenanceRequest.Declare request, String present) {
         if (request.name().startsWith(Declared.SETTING)) {
             return request.value();
@@ -147,8 +149,7 @@ final class DeclarationRequests {
         }
         if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(present, value.orElseThrow())) {
             return Optional.of(
-                    Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid"
-                            + " beside a new one: give the applications the password first, then set it without an overlap");
+                    Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid" + " together with a new password; give the applications the password first, then set it without --overlap");
         }
         return DeclarationRules.valueComplaint(request.name(), value.orElse(""), declared());
     }
@@ -169,7 +170,7 @@ final class DeclarationRequests {
             List<Node> up,
             Map<NodeId, NodeInventory> answers) {
         String name = request.name();
-        // Replicas have the functions of their primary.
+        // Functions are loaded on a primary, and reach its replicas by replication.
         Optional<Node> first = up.stream()
                 .filter(node -> !name.startsWith(Declared.FUNCTION) || isPrimary(node))
                 .findFirst();
@@ -187,7 +188,7 @@ final class DeclarationRequests {
                             () -> context.refuse(
                                     id,
                                     RefusalCode.WRONG_STATE,
-                                    "no agent can check a user: they do not answer, or are of an earlier release"));
+                                    "no agent can validate the user: the agents do not respond, or run an earlier release"));
         } else {
             done(id, sentence(name) + " passes the checks. Nothing was changed.");
         }
@@ -211,7 +212,10 @@ final class DeclarationRequests {
         });
     }
 
-    /** What a server does not take must not be in the log: it would be refused by all, again and again. */
+    /**
+     * Applies the value on one node, and commits it if that succeeds. A rejected value in the log would fail on every
+     * node, again and again.
+     */
     private void tryAt(Node node, long id, String name, Optional<String> value) {
         Declared next = declared().with(name, value);
         agents.send(node, next, true, outcome -> {
@@ -231,7 +235,7 @@ final class DeclarationRequests {
     }
 
     private static Result.Refused rejectedBy(Node node, String error) {
-        return refused(node.label() + " does not take it: " + AclRules.redact(error));
+        return refused(node.label() + " rejected the change: " + AclRules.redact(error));
     }
 
     private static Result.Refused refused(String text) {
@@ -244,15 +248,15 @@ final class DeclarationRequests {
 
     private static String what(String name, Optional<String> value) {
         if (value.isEmpty()) {
-            return sentence(name) + " is declared no more: nodes keep their value until they restart. Told: ";
+            return sentence(name) + " is no longer managed. Each node keeps its current value until it restarts. Notified ";
         }
         boolean gone = Declared.isRemoved(name, value.get());
-        return sentence(name) + (gone ? " is removed from " : " is the same on ");
+        return sentence(name) + (gone ? " is removed from " : " is applied on ");
     }
 
     private static String advice(String name) {
         return name.equals(Declared.APPEND_ONLY)
-                ? " Write the same into the redis.conf of every node: that alone says which file a server reads when it starts."
+                ? " Also set it in the redis.conf of every node: only that file decides whether a server loads its AOF or its RDB at startup."
                 : "";
     }
 
@@ -287,7 +291,7 @@ final class DeclarationRequests {
     private static String reached(int nodes, List<String> without) {
         String away = without.isEmpty()
                 ? ""
-                : " Not yet: " + String.join(", ", without) + "; they get it as soon as they answer.";
+                : " Pending: " + String.join(", ", without) + "; they receive the change as soon as they respond.";
         return nodes + " nodes." + away;
     }
 

@@ -3,34 +3,34 @@ package io.slotkeeper.core.declare;
 import io.slotkeeper.core.protocol.Declared;
 import java.util.Optional;
 
-/** The checks of a declaration that need no answer from a node. Names include their kind. Stateless. */
+/**
+ * Validates managed users, settings and function libraries without querying a node. Names include their kind prefix.
+ */
 public final class DeclarationRules {
-    /** How many users, settings and libraries can be declared in total. */
+    /** The maximum total number of managed users, settings and libraries. */
     public static final int MAX_DECLARATIONS = 500;
 
-    /** The user names that can be declared, as a regular expression. */
+    /** The regular expression for the names of managed users. */
     public static final String USER_NAME = "[A-Za-z0-9_.@:-]{1,64}";
 
     private DeclarationRules() {}
 
-    /** Why the name cannot be declared. */
+    /** Returns why the name cannot be managed; empty if it can. */
     static Optional<String> nameComplaint(String full, Declared declared) {
         String name = full.substring(full.indexOf(':') + 1);
         boolean user = full.startsWith(Declared.USER);
         boolean function = full.startsWith(Declared.FUNCTION);
         if (!name.matches(function ? "\\w{1,64}" : user ? USER_NAME : "[a-z0-9-]{1,64}")) {
-            return Optional.of("'" + name + "' is no name of "
-                    + (function ? "a library: use letters, digits and _" : user ? "a user" : "a setting")
-                    + (function ? "" : ": use letters, digits and -"));
+            return Optional.of("'" + name + "' is not a valid " + (function ? "library name: use letters, digits and _" : user ? "user name" : "setting name") + (function ? "" : ": use letters, digits and -"));
         }
         if (declared.values().size() >= MAX_DECLARATIONS && declared.value(full).isEmpty()) {
             return Optional.of(
-                    MAX_DECLARATIONS + " users, settings and libraries are declared already; no more can be");
+                    "the limit of " + MAX_DECLARATIONS + " managed users, settings and libraries is reached");
         }
         return Optional.empty();
     }
 
-    /** Why the value cannot be declared. */
+    /** Returns why the value cannot be managed; empty if it can. */
     static Optional<String> valueComplaint(String full, String value, Declared declared) {
         String name = full.substring(full.indexOf(':') + 1);
         if (full.startsWith(Declared.USER)) {
@@ -39,6 +39,6 @@ public final class DeclarationRules {
         if (full.startsWith(Declared.FUNCTION)) {
             return FunctionRules.complaint(name, value, declared);
         }
-        return SettingRules.why(name).map(why -> "the setting " + name + " cannot be declared: " + why);
+        return SettingRules.why(name).map(why -> "the setting " + name + " cannot be managed: " + why);
     }
 }

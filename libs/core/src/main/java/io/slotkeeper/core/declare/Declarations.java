@@ -18,27 +18,37 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Has ACL users, settings and functions the same on all nodes, as people have declared them.
+ * Keeps the managed ACL users, settings and function libraries identical on all nodes.
  *
  * <pre>
- * somebody declares one        one node tries it; what it takes is committed, and all others are told at once
- * a node has an older state    it is told: it has joined, was away, or its agent has started
- * a node was changed by hand   that is noted, and the node is told again; or, by policy, all nodes get it
- * a cluster is adopted         what all of its nodes have alike is declared
+ * event                          action
+ * the operator changes an entry  try it on one node, commit it, and send it to all nodes at once
+ * a node has an older revision   send the current one; the node has joined or was down, or its
+ *                                agent has restarted
+ * a node was changed manually    record a warning and revert the node; or, by policy, apply the
+ *                                change to all nodes
+ * a cluster is adopted           manage what is identical on all its nodes
  * </pre>
  *
- * <p>An agent that was told sees to every later process of its node by itself, before that accepts writes.
+ * <p>An agent that has received the configuration applies it to every later process of its node by itself, before that
+ * process accepts writes.
  */
 public final class Declarations {
-    /** Whoever has an earlier release for longer declares things by hand. */
+    /**
+     * How long after an adoption to keep querying the nodes. If an earlier release runs for longer, the operator has to
+     * add the entries manually.
+     */
     private static final long TAKE_OVER_WITHIN_MILLIS = 60_000;
 
     private final LoopContext context;
     private final DeclarationAgents agents;
     private final DeclarationRequests requests;
-    /** Changed at one node, or found alike at all nodes of an adopted cluster: to be declared for all, one after the other. */
+    /**
+     * The entries that are waiting to become managed, one at a time. They were changed on one node, or are identical on
+     * all nodes of an adopted cluster.
+     */
     private final SortedMap<String, String> adopted = new TreeMap<>();
-    /** Nodes of an adopted cluster that have yet to say what they have. */
+    /** The nodes of an adopted cluster, until all of them have reported their configuration. */
     private List<Node> untold = List.of();
 
     private long askedNanos;
@@ -54,7 +64,7 @@ public final class Declarations {
         return context.state().maintenance().declared();
     }
 
-    /** Tells nodes that do not have what is declared. */
+    /** Updates the nodes that differ from the managed configuration. */
     public void tick() {
         if (!untold.isEmpty() && context.now().millisSince(askedNanos) >= DeclarationAgents.RETRY_MILLIS) {
             if (context.now().nanos() - takeOverUntilNanos < 0) {
@@ -91,7 +101,10 @@ public final class Declarations {
         }
     }
 
-    /** A memory setting that was mistyped at one node must not empty all the others. */
+    /**
+     * Adopts a manual change unless it is unsafe. A memory setting that was mistyped on one node must not empty all
+     * other nodes.
+     */
     private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
         List<Node> queried = changed.keySet().stream().anyMatch(MemoryRules::concerns)
                 ? agents.up().stream().filter(agents::keepsDeclarations).toList()
@@ -108,7 +121,7 @@ public final class Declarations {
             if (risk.isPresent()) {
                 revert(node, changed, " The change is not adopted: " + risk.get() + ".");
             } else {
-                noteChange(node, changed, "From now on that is declared for all nodes.");
+                noteChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
                 adopted.putAll(changed);
             }
         });
@@ -116,7 +129,7 @@ public final class Declarations {
 
     private void revert(Node node, SortedMap<String, String> changed, String reason) {
         if (!changed.isEmpty()) {
-            noteChange(node, changed, "It gets what is declared for all nodes again." + reason);
+            noteChange(node, changed, "Slotkeeper restores the managed configuration on that node." + reason);
         }
         agents.send(node, declared(), false, outcome -> {});
     }
@@ -126,14 +139,14 @@ public final class Declarations {
                 Effect.Note.Level.WARNING,
                 "",
                 "CHANGED_BY_HAND",
-                "Somebody has changed " + labels(changed) + " at " + node.label() + " alone. " + consequence);
+                "Found a manual change to " + labels(changed) + " on " + node.label() + ". " + consequence);
     }
 
     /**
-     * Finds out what nodes have alike without its being declared.
+     * Finds the unmanaged configuration that is identical on the nodes.
      *
-     * @param then gets nothing when it cannot be found out now: some node does not answer, or an agent or a coordinator is of an earlier
-     *     release, or has not yet said that it is not
+     * @param then receives empty if that cannot be determined now: a node does not respond, or an agent or a
+     *     coordinator runs an earlier release or has not reported its version yet
      */
     public void agree(Collection<Node> nodes, Consumer<Optional<Agreement>> then) {
         if (nodes.isEmpty()
@@ -151,7 +164,10 @@ public final class Declarations {
                                 all.stream().map(NodeInventory::belongings).toList(), this::isDeclarable))));
     }
 
-    /** Declares what the nodes of a cluster that was just adopted have alike, as soon as all of them can tell. */
+    /**
+     * Starts managing what is identical on the nodes of a newly adopted cluster, as soon as all of them have reported
+     * it.
+     */
     public void takeOver(Collection<Node> nodes) {
         untold = List.copyOf(nodes);
         takeOverUntilNanos = context.now().nanos() + TAKE_OVER_WITHIN_MILLIS * 1_000_000;
@@ -188,7 +204,10 @@ public final class Declarations {
                 && DeclarationRules.valueComplaint(name, value, declared()).isEmpty();
     }
 
-    /** Nodes are told when all of them are declared: else they would be told to take back those that are not. */
+    /**
+     * Commits the next adopted entry. Nodes are updated only after the last one, or they would revert the entries that
+     * are not committed yet.
+     */
     private void adoptNext() {
         String name = adopted.firstKey();
         String value = name.startsWith(Declared.USER) ? AclRules.portable(adopted.get(name)) : adopted.get(name);
@@ -201,7 +220,7 @@ public final class Declarations {
         }
     }
 
-    /** Handles a request to declare something, or to end a declaration. */
+    /** Handles a request to set a managed entry, or to stop managing it. */
     public void requested(long id, MaintenanceRequest.Declare request) {
         requests.requested(id, request);
     }

@@ -36,20 +36,20 @@ public final class MemoryRules {
     private static final Pattern KNOWN_FAMILY = Pattern.compile("noeviction|(allkeys|volatile)-.*");
     private static final long MIB = 1 << 20;
 
-    /** A full cache stays just below its limit, and client buffers come and go. */
+    /** The required free memory. A full cache stays just below its limit, and client buffers vary. */
     private static final long HEADROOM = MIB;
 
     private MemoryRules() {}
 
-    /** What is known of a node. A limit of 0 means none. */
+    /** The known memory state of a node. A limit of 0 means no limit. */
     record Usage(OptionalLong used, OptionalLong limit, Optional<String> policy) {}
 
-    /** @param name with its kind */
+    /** Returns whether the name, with its kind prefix, is {@code maxmemory} or {@code maxmemory-policy}. */
     static boolean concerns(String name) {
         return name.equals(Declared.SETTING + LIMIT) || name.equals(Declared.SETTING + POLICY);
     }
 
-    /** The first node that the declaration endangers, and how; empty if it is safe for all. */
+    /** Describes the first node that the new value endangers; empty if it is safe for all nodes. */
     static Optional<String> risk(String name, String value, ClusterState state, Map<NodeId, NodeInventory> answers) {
         Declared declared = state.maintenance().declared();
         Set<NodeId> primaries =
@@ -60,7 +60,10 @@ public final class MemoryRules {
                 .findFirst();
     }
 
-    /** A node that has not answered (null) is known only by what is declared. */
+    /**
+     * Returns a node's memory state. For a node that has not replied ({@code null}), only the managed settings are
+     * known.
+     */
     private static Usage usage(NodeInventory answer, Declared declared) {
         return answer == null
                 ? new Usage(
@@ -124,8 +127,7 @@ public final class MemoryRules {
     }
 
     private static String unknown(String node, String setting) {
-        return "the memory use of " + node + " is unknown, because it does not answer or its agent is of an earlier"
-                + " release; " + setting + " might make it evict keys or refuse writes";
+        return "the memory use of " + node + " is unknown, because it does not respond or its agent runs an earlier" + " release; " + setting + " might make it evict keys or refuse writes";
     }
 
     private static String family(String policy) {

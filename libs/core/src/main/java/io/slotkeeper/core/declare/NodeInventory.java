@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A node's answer to {@link Order.Disclose}: its users, settings and memory use. Agents of 0.2 send no figures. */
+/** A node's reply to {@link Order.Disclose}: its users, settings and memory use. Agents of 0.2 send no stats. */
 record NodeInventory(Belongings belongings, Map<String, Long> figures) {
     private static final long TIMEOUT_MILLIS = 3000;
 
@@ -35,22 +35,22 @@ record NodeInventory(Belongings belongings, Map<String, Long> figures) {
         }
     }
 
-    /** The value of one of {@link Belongings#USUAL_SETTINGS}. */
+    /** Returns the value of one of {@link Belongings#USUAL_SETTINGS}. */
     String setting(String name) {
         return belongings.values().getOrDefault(Declared.SETTING + name, Belongings.USUAL_SETTINGS.get(name));
     }
 
-    /** The rules of a user, given with its kind; empty if the node does not have it. */
+    /** Returns the rules of a user, whose name includes the kind prefix; empty if the node does not have the user. */
     String user(String name) {
         return belongings.values().getOrDefault(name, "");
     }
 
-    /** False if the node refused {@code ACL LIST}, so that its users are unknown. */
+    /** Returns false if the node refused {@code ACL LIST}, so that its users are unknown. */
     boolean listsUsers() {
         return figures.getOrDefault(Order.Disclose.USERS_LISTED, 1L) == 1;
     }
 
-    /** Whether the agent can decode {@link Order.CheckUser}. */
+    /** Returns whether the agent can decode {@link Order.CheckUser}. */
     boolean checksUsers() {
         return figures.containsKey(Order.Disclose.USERS_LISTED);
     }

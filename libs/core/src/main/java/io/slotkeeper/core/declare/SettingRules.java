@@ -5,28 +5,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Settings that are not for people to declare, and why. Stateless. */
+/** Lists the settings that the operator cannot have Slotkeeper manage, with the reason for each. */
 final class SettingRules {
-    private static final String FENCE = "agents make a primary refuse writes by it when another one takes over";
+    private static final String FENCE = "agents use it to fence a primary when another node takes over";
     private static final String GUARD =
-            "agents hold back copies by it, so that a primary that restarts without its data does not empty its replicas";
-    private static final String LOGIN = "agents set it to what they log in with themselves";
-    private static final String OWN = "it is each node's own; write it into its redis.conf";
+            "agents use it to block full syncs, so that a primary that restarts without its data cannot empty its replicas";
+    private static final String LOGIN = "agents set it to their own Redis credentials";
+    private static final String OWN = "it is specific to each node; set it in the node's redis.conf";
 
     private static final Map<String, String> REASONS = Map.ofEntries(
-            Map.entry("min-replicas-to-write", FENCE + "; use --write-safety of the coordinators"),
-            Map.entry("min-slaves-to-write", FENCE + "; use --write-safety of the coordinators"),
+            Map.entry("min-replicas-to-write", FENCE + "; use the coordinators' --write-safety option instead"),
+            Map.entry("min-slaves-to-write", FENCE + "; use the coordinators' --write-safety option instead"),
             Map.entry("min-replicas-max-lag", FENCE),
             Map.entry("min-slaves-max-lag", FENCE),
             Map.entry("repl-diskless-sync-delay", GUARD),
-            Map.entry("slave-ignore-maxmemory", "replicas that evict keys by themselves lack them when they take over"),
+            Map.entry("slave-ignore-maxmemory", "a replica that evicts keys by itself would lack them after a failover"),
             Map.entry("masterauth", LOGIN),
             Map.entry("masteruser", LOGIN),
             Map.entry("primaryauth", LOGIN),
             Map.entry("primaryuser", LOGIN),
             Map.entry(
                     "requirepass",
-                    "it is the password of the user 'default'; docs/security.md says how to change that"));
+                    "it is the password of the user 'default'; see docs/security.md for how to change it"));
 
     private static final List<String> OWN_BEGINNINGS = List.of("cluster-", "tls-");
     private static final List<String> OWN_NAMES = List.of(
@@ -48,11 +48,10 @@ final class SettingRules {
 
     private SettingRules() {}
 
-    /** Why a setting must not be declared; absent when it may. */
+    /** Returns why the setting cannot be managed; empty if it can. */
     static Optional<String> why(String name) {
         if (NodeConfig.REQUIRED.containsKey(name)) {
-            return Optional.of("Slotkeeper needs it to be " + NodeConfig.REQUIRED.get(name)
-                    + ": else servers do by themselves what the coordinators decide, or lose data by it");
+            return Optional.of("Slotkeeper requires the value " + NodeConfig.REQUIRED.get(name) + "; otherwise the servers could override the coordinators' decisions or lose data");
         }
         if (REASONS.containsKey(name)) {
             return Optional.of(REASONS.get(name));

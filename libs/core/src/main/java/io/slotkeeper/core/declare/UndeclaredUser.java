@@ -11,26 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The first declaration of a user that the nodes may already have. Whatever the request omits is taken from the nodes, so the request must
- * lead to the same user on all of them.
+ * A request for a user that is not managed yet, but that the nodes may already have. Whatever the request omits is
+ * taken from the nodes, so the request must lead to the same user on all of them.
  *
  * @param nodes the nodes that are up; at least one
  */
 record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<NodeId, NodeInventory> answers) {
-    /** Agents never disclose this user. */
+    /** The default user, which agents never report. */
     private static final String DEFAULT = Declared.USER + "default";
 
     private static final String DEFINE_IT =
-            "give both its rules and its password, without an overlap (--rules and --password-file)";
+            "specify both its rules and its password (--rules and --password-file), without --overlap";
 
-    /** Why the nodes provide no starting point. */
+    /** Returns a refusal if the nodes provide no common starting point for the user. */
     Optional<Result.Refused> refusal() {
         boolean replaces = !request.keepPasswords() && UserRules.hasPasswordsAndRights(given());
         String label = Declared.label(request.name());
         if (!replaces && request.name().equals(DEFAULT)) {
             return refused(
                     RefusalCode.DECLARATION_REFUSED,
-                    "the user 'default' cannot be declared if the agents log in with it; if they do not, " + DEFINE_IT);
+                    "the user 'default' cannot be managed if the agents log in with it; if they do not, " + DEFINE_IT);
         }
         for (Node node : nodes) {
             NodeInventory answer = answers.get(node.id());
@@ -52,12 +52,10 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
                 .findFirst()
                 .flatMap(other -> refused(
                         RefusalCode.DECLARATION_REFUSED,
-                        "the nodes disagree about " + label + ", which is not declared yet: " + difference(first, other)
-                                + ". To replace it on all nodes, " + DEFINE_IT
-                                + ", and start the rules with on or off"));
+                        "the nodes disagree about " + label + ", which is not managed yet: " + difference(first, other) + ". To replace it on all nodes, " + DEFINE_IT + ", and start the rules with on or off"));
     }
 
-    /** The rules that the request is merged into; empty for a new user. Valid only if there is no refusal. */
+    /** Returns the rules that the request is merged into; empty for a new user. Valid only if there is no refusal. */
     String present() {
         return rulesAt(nodes.get(0));
     }

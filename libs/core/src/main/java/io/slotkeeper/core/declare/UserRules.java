@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The words of {@code ACL SETUSER} that a user is declared with. They have three parts: the state ({@code on} or {@code off}), the passwords (as
- * hashes) and the rights. Stateless.
+ * Merges and validates the {@code ACL SETUSER} rules of a managed user. The rules have three parts: the state
+ * ({@code on} or {@code off}), the passwords (as hashes) and the permissions.
  */
 final class UserRules {
     private static final String ADD_HASH = "#";
@@ -24,7 +24,7 @@ final class UserRules {
 
     private UserRules() {}
 
-    /** Servers ignore the case of keywords. */
+    /** Splits the rules into words. Keywords become lowercase, because servers ignore their case. */
     private static List<String> words(String rules) {
         return Arrays.stream(rules.strip().split("\\s+"))
                 .filter(word -> !word.isEmpty())
@@ -33,11 +33,11 @@ final class UserRules {
     }
 
     /**
-     * The new rules of a user: each part that is given replaces the present one, and the others stay. After {@code reset} nothing stays, and the
-     * user is off unless {@code on} follows.
+     * Returns the new rules of a user. Each part that is given replaces the current one, and the other parts stay.
+     * After {@code reset} nothing stays, and the user is off unless {@code on} follows.
      *
-     * @param present rules until now; empty for a new user
-     * @param keepPasswords whether the present ones stay beside new ones
+     * @param present the current rules; empty for a new user
+     * @param keepPasswords whether the current passwords stay valid together with the new ones
      */
     static String merge(String present, String given, boolean keepPasswords) {
         List<String> added = words(given);
@@ -55,7 +55,7 @@ final class UserRules {
         return AclRules.portable(state + String.join(" ", merged));
     }
 
-    /** Applies the words that cancel earlier ones, as a server does. Rights keep their order. */
+    /** Applies the words that cancel earlier ones, as a server does. Permissions keep their order. */
     private static List<String> simplify(List<String> words) {
         List<String> result = new ArrayList<>();
         for (String word : words) {
@@ -90,7 +90,7 @@ final class UserRules {
         return !setsPasswords(word) && !word.startsWith(REMOVE_HASH) && !STATES.contains(word);
     }
 
-    /** Whether the rules discard everything that the user had. */
+    /** Returns whether the rules discard everything that the user had. */
     static boolean resets(String given) {
         return words(given).contains(RESET);
     }
@@ -101,16 +101,22 @@ final class UserRules {
                 && words.stream().anyMatch(UserRules::isRight);
     }
 
-    /** A server clears {@code nopass} when a password is added, so the two cannot be valid together. */
+    /**
+     * Returns whether the change removes {@code nopass}. A server clears it when a password is added, so the two cannot
+     * be valid together.
+     */
     static boolean endsNopass(String present, String merged) {
         return simplify(words(present)).contains(NOPASS) && !words(merged).contains(NOPASS);
     }
 
-    /** What is wrong with the rules of a user; absent when servers are to say. Never quotes the rules. */
+    /**
+     * Returns what is wrong with the rules; empty if only a server can judge them further. The text never quotes the
+     * rules.
+     */
     static Optional<String> complaint(String rules) {
         if (rules.length() > LONGEST || rules.chars().anyMatch(Character::isISOControl)) {
             return Optional.of(
-                    "the rules have " + rules.length() + " characters; write at most " + LONGEST + ", in one line");
+                    "the rules have " + rules.length() + " characters; they must be a single line of at most " + LONGEST + " characters, without control characters");
         }
         // The first word of a selector starts with its parenthesis.
         List<String> words = words(rules).stream()
@@ -118,11 +124,10 @@ final class UserRules {
                 .toList();
         if (words.stream().anyMatch(word -> word.startsWith(">") || word.startsWith("<"))) {
             return Optional.of(
-                    "a password stands in the rules in clear; give its SHA-256 as #… , or leave that to `slotkeeper"
-                            + " users set --password-file`");
+                    "the rules contain a cleartext password; give its SHA-256 hash as #…, or use `slotkeeper" + " users set --password-file`");
         }
         if (words.stream().anyMatch(word -> word.startsWith(ADD_HASH) && !word.matches("#[0-9a-f]{64}"))) {
-            return Optional.of("a password is no SHA-256 in 64 hexadecimal digits");
+            return Optional.of("a password hash must be a SHA-256 hash of 64 lowercase hexadecimal digits");
         }
         if (words.stream().anyMatch(word -> word.startsWith(REMOVE_HASH))) {
             return Optional.of("the rules remove a password that the user does not have");

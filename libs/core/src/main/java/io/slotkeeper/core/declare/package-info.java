@@ -1,2 +1,2 @@
-/** ACL users and settings that people have declared for all nodes alike. */
+/** Managed ACL users, settings and function libraries, which Slotkeeper keeps identical on all nodes. */
 package io.slotkeeper.core.declare;

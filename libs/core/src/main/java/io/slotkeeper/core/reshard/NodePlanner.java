@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Plans the operations that are about nodes. Refuses with {@link RefusedException}. */
+/**
+ * Plans operations that add, remove or forget nodes. Throws {@link RefusedException} for a request that cannot be met.
+ */
 final class NodePlanner {
     private final ClusterModel context;
     private final NodeNames names;
@@ -44,7 +46,7 @@ final class NodePlanner {
                 ? ReplicaPlacement.neediest(context.state().map(), given)
                         .orElseThrow(() -> new RefusedException(
                                 RefusalCode.CLUSTER_NOT_FORMED,
-                                "no shard is active; wait until one is, then give it a replica"))
+                                "no shard is active yet; wait until a shard is active, then add the replica"))
                 : shard(start.shard());
         List<Node> nodes = start.nodes().isEmpty() ? List.of(best(shard, given)) : given;
         String verb = nodes.size() == 1 ? " a replica of shard " : " replicas of shard ";
@@ -60,8 +62,7 @@ final class NodePlanner {
         if (shard.state() == ShardState.LOST || shard.state() == ShardState.FORMING) {
             throw new RefusedException(
                     shard.state() == ShardState.LOST ? RefusalCode.SHARD_LOST : RefusalCode.SHARD_FORMING,
-                    "shard " + id + " is " + shard.state().label()
-                            + ": there is no primary that a replica could copy; wait until it is active");
+                    "shard " + id + " is " + shard.state().label() + " and has no primary to replicate from; wait until the shard is active");
         }
         return shard;
     }
@@ -72,10 +73,8 @@ final class NodePlanner {
                         RefusalCode.NOT_ENOUGH_NODES,
                         ReplicaPlacement.best(shard, spares.removed())
                                 .map(node ->
-                                        "all nodes that are in no shard, are empty and answer were removed before; those"
-                                                + " are used only when they are named: --nodes " + node.agent())
-                                .orElse("there is no node that is in no shard, is empty and answers; start one with its"
-                                        + " agent")));
+                                        "the only available spare nodes were removed from the cluster earlier, and are reused only" + " when you name them: --nodes " + node.agent())
+                                .orElse("no spare node is available; start an empty node with its agent, then try" + " again")));
     }
 
     private OperationPlan removeReplica(OperationRequest.Start start) {
@@ -88,14 +87,14 @@ final class NodePlanner {
             if (shard.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.NOT_A_REPLICA,
-                        "node '" + node.agent() + "' is in no shard; only a replica can be removed from one");
+                        "node '" + node.agent() + "' does not belong to a shard; only replicas can be removed");
             }
         }
         refuseLastCopy(nodes);
         String text = nodes.stream()
                 .map(node -> node.agent() + " (" + node.address() + ") of shard "
                         + shardOf(node).orElseThrow().id())
-                .collect(Collectors.joining(", ", "take ", " out of the cluster and empty it."));
+                .collect(Collectors.joining(", ", "remove ", nodes.size() == 1 ? " from the cluster and delete its data." : " from the cluster and delete their data."));
         return OperationPlan.ofNodes(start.kind(), onlyShard(nodes), text, nodes);
     }
 
@@ -107,8 +106,7 @@ final class NodePlanner {
             if (!sight.agentLost() && !sight.isSupplanted()) {
                 throw new RefusedException(
                         RefusalCode.NODE_ALIVE,
-                        "the agent of node '" + node.agent() + "' reports, so it would register again; stop agent and"
-                                + " node first, or take a replica out of its shard with remove-replica");
+                        "the agent of node '" + node.agent() + "' is still sending heartbeats, so the node would register again; stop the agent and" + " the node first, or use `slotkeeper remove-replica` to remove a running replica");
             }
         }
         refuseLastCopy(nodes);
@@ -122,16 +120,14 @@ final class NodePlanner {
         });
     }
 
-    /** The node's shard. */
+    /** Returns the node's shard. Refuses if the node is its primary, or the shard has an open election. */
     private Optional<Shard> refusePrimary(Node node) {
         Optional<Shard> shard = shardOf(node);
         if (shard.filter(s -> s.primary().id().equals(node.id())).isPresent()) {
             String id = shard.get().id();
             throw new RefusedException(
                     RefusalCode.NODE_IS_PRIMARY,
-                    "node '" + node.agent() + "' is the primary of shard " + id
-                            + "; make another node its primary first" + " (switchover " + id
-                            + "), or remove the whole shard (remove-shard " + id + ")");
+                    "node '" + node.agent() + "' is the primary of shard " + id + "; promote another node first with `slotkeeper switchover " + id + "`, or remove the whole shard with `slotkeeper remove-shard " + id + "`");
         }
         if (shard.filter(s -> context.state().election(s.id()).isPresent()).isPresent()) {
             throw new RefusedException(
@@ -145,7 +141,7 @@ final class NodePlanner {
         return context.state().map().shardOf(node.id());
     }
 
-    /** The shard that all of them are in; empty when they are in several, or in none. */
+    /** Returns the ID of the nodes' shard, or an empty string if they are in several shards or in none. */
     private String onlyShard(List<Node> nodes) {
         List<String> shards = nodes.stream()
                 .flatMap(node -> shardOf(node).stream())
@@ -155,7 +151,7 @@ final class NodePlanner {
         return shards.size() == 1 ? shards.get(0) : "";
     }
 
-    /** One that is to leave. */
+    /** Resolves the name of a node to forget. If its agent has had several nodes, the lost node is preferred. */
     private Node leaving(String name) {
         return names.gone(name).orElseThrow(() -> names.unknown(name));
     }

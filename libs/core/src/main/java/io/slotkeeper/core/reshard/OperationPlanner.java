@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns requests into plans. Refuses with {@link RefusedException}, or with the planners' own exception. */
+/**
+ * Turns requests into plans. Throws {@link RefusedException} or {@link io.slotkeeper.core.plan.PlanRefusedException}
+ * for a request that cannot be met.
+ */
 final class OperationPlanner {
     private final ClusterModel context;
     private final NodePlanner nodes;
@@ -42,13 +45,15 @@ final class OperationPlanner {
         return plan;
     }
 
-    /** The operation would wait for it, and all others behind it. */
+    /**
+     * Refuses a shard without a reachable node. The operation would wait for it, and block all operations queued behind
+     * it.
+     */
     private void checkAlive(Shard shard) {
         if (isDead(shard)) {
             throw new RefusedException(
                     RefusalCode.SHARD_LOST,
-                    "no node of shard " + shard.id()
-                            + " answers, so its keys can neither be moved nor joined by others; bring one of them back first");
+                    "no node of shard " + shard.id() + " responds, so slots cannot be migrated to or from it; bring one of its nodes back first");
         }
     }
 
@@ -56,15 +61,17 @@ final class OperationPlanner {
         return shard.nodes().map(context::sight).allMatch(node -> node.isGone() || node.agentLost());
     }
 
-    /** What such slots are left with is known when the other operation has ended. */
+    /**
+     * Refuses slots that another operation is going to migrate. Their owner is known only when that operation has
+     * ended.
+     */
     private void checkFree(SlotSet slots) {
         for (Operation operation : context.state().operations().all()) {
             SlotSet moving = operation.plan().slots().intersect(slots);
             if (operation.isLive() && !moving.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.OPERATION_IN_PROGRESS,
-                        "slots " + moving + " are to be moved by operation " + operation.id()
-                                + " already; wait for its end or abort it, and ask again");
+                        "slots " + moving + " are already part of operation " + operation.id() + "; wait for it to end or abort it, then try again");
             }
         }
     }
@@ -83,28 +90,29 @@ final class OperationPlanner {
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> MovePlans.spread(map, start.kind(), start.shard(), spread);
             case ADD_SHARD -> isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : beside(newShard(start));
             case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> nodes.plan(start);
-            case REVERT -> throw new IllegalArgumentException("nobody asks for " + start.kind());
+            case REVERT -> throw new IllegalArgumentException(start.kind() + " operations cannot be requested");
         };
     }
 
-    /** Moves to nowhere, which are only ever planned. */
+    /** Builds a plan without targets, which only serves to estimate the size of the slots and is never run. */
     private static OperationPlan weighing(SlotMap map, SlotSet slots) {
         List<SlotMove> moves = map.shards().stream()
                 .filter(shard -> shard.slots().intersects(slots))
                 .map(shard -> new SlotMove(shard.slots().intersect(slots), shard.id(), ""))
                 .toList();
-        return new OperationPlan(OperationKind.MOVE, "", "weigh slots " + slots, moves);
+        return new OperationPlan(OperationKind.MOVE, "", "estimate the size of slots " + slots, moves);
     }
 
     private boolean isAnyAlive(SlotMap map) {
         return map.shards().stream().anyMatch(shard -> !isDead(shard));
     }
 
-    /** For slots that somebody gives up with their keys, and nobody else could take. */
+    /**
+     * Plans a shard without slots while all other shards are down. The operator can then reassign their slots to it,
+     * without the keys.
+     */
     private static OperationPlan beside(Shard added) {
-        String text = "form shard " + added.id() + " of "
-                + added.nodes().map(Node::agent).collect(Collectors.joining(", "))
-                + ", without slots, since no node of another shard answers.";
+        String text = "form shard " + added.id() + " from " + added.nodes().map(Node::agent).collect(Collectors.joining(", ")) + ", without slots, because no node of any other shard responds.";
         return OperationPlan.adding(added, text, List.of(), Spread.EVEN);
     }
 
@@ -117,7 +125,10 @@ final class OperationPlanner {
                 id, epoch, SlotSet.empty(), ShardState.FORMING, placed.get(0), placed.subList(1, placed.size()));
     }
 
-    /** The log has the size that the cluster began with; shards may have been made smaller since. */
+    /**
+     * Validates the named nodes of a new shard. The log has the replica count that the cluster was formed with, but
+     * shards may have fewer replicas by now, so the smallest count is the minimum.
+     */
     private List<Node> given(List<String> names, int replicasAtFirst) {
         int replicas = context.state().map().shards().stream()
                 .mapToInt(shard -> shard.replicas().size())
@@ -126,7 +137,7 @@ final class OperationPlanner {
         if (given.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
-                    "a shard needs " + (1 + replicas) + " nodes; name more than " + agents(given));
+                    "a shard needs " + (1 + replicas) + " nodes, but the request names only " + agents(given));
         }
         return given;
     }
@@ -136,13 +147,12 @@ final class OperationPlanner {
         if (spares.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
-                    "a shard needs " + (1 + replicas) + " nodes that are in no shard, are empty and answer; there are "
-                            + counted(spares) + remedy(replicas, spares));
+                    "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found " + counted(spares) + remedy(replicas, spares));
         }
         return FormationPlacement.oneMore(replicas, spares, present());
     }
 
-    /** Also those that queued operations will form. */
+    /** Returns the existing shards, and those that unfinished operations will add. */
     private List<Shard> present() {
         return Stream.concat(
                         context.state().map().shards().stream(),
@@ -154,15 +164,17 @@ final class OperationPlanner {
                 .toList();
     }
 
-    /** Nodes that were taken out by request may be all that is missing. */
+    /**
+     * Returns the advice for a lack of spares. Nodes that the operator has removed earlier may be enough to fill the
+     * gap.
+     */
     private String remedy(int replicas, List<Node> spares) {
         List<Node> removed = spareNodes.removed();
         List<Node> all = Stream.concat(spares.stream(), removed.stream()).toList();
-        String others = removed.isEmpty() ? "" : ", and " + counted(removed) + " that were removed before";
+        String others = removed.isEmpty() ? "" : ", plus " + counted(removed) + " removed from the cluster earlier";
         return all.size() < 1 + replicas
-                ? others + "; start more of them with their agents"
-                : others + "; those are used only when they are named: --nodes "
-                        + agents(FormationPlacement.oneMore(replicas, all, present()));
+                ? others + "; start more nodes with their agents"
+                : others + "; removed nodes are reused only when you name them: --nodes " + agents(FormationPlacement.oneMore(replicas, all, present()));
     }
 
     private static String counted(List<Node> nodes) {
@@ -173,7 +185,7 @@ final class OperationPlanner {
         return nodes.stream().map(Node::agent).collect(Collectors.joining(","));
     }
 
-    /** Not one that an operation is about to form either. */
+    /** Returns the first shard ID that is neither in use nor reserved by an unfinished operation. */
     private String nextShardId() {
         Set<String> planned = context.state().operations().all().stream()
                 .filter(Operation::isLive)

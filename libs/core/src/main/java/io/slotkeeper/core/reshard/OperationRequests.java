@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes requests for operations: plans and checks them, has them committed, and answers. One that lacks nodes while a spare is silent
- * is planned again with every tick, for {@link #SPARES_MILLIS} at most.
+ * Handles requests for operations: plans and checks each request, commits it, and replies.
+ *
+ * <p>A request that lacks nodes while a spare is silent is planned again on every tick, for at most
+ * {@link #SPARES_MILLIS}.
  */
 public final class OperationRequests {
-    /** How long a request waits for spares that are silent. */
+    /** How long a request waits for silent spares. */
     public static final long SPARES_MILLIS = 3000;
 
     private final LoopContext context;
@@ -67,8 +69,7 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper is " + context.custody().charge().label()
-                            + " and moves no slots; adopt the cluster first");
+                    "Slotkeeper is " + context.custody().charge().label() + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
             return;
         }
         if (context.state().map().shards().isEmpty()) {
@@ -101,7 +102,7 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.NOTHING_TO_DO,
-                    "every slot is where it should be already; there is nothing to move");
+                    "all slots are already on their intended shards; there is nothing to move");
         } else {
             long id = context.state().operations().nextId();
             propose(
@@ -121,7 +122,10 @@ public final class OperationRequests {
         }
     }
 
-    /** There may be something to do when the operations before it have ended; named slots are in none of those. */
+    /**
+     * Returns whether an empty plan may have work once earlier operations have ended. That never applies to explicitly
+     * named slots, because no earlier operation includes them.
+     */
     private boolean mayChange(OperationPlan plan) {
         return plan.kind() != OperationKind.MOVE && context.state().operations().hasLive();
     }
@@ -132,7 +136,7 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.UNKNOWN_OPERATION,
-                    "there is no operation " + steer.id() + "; list the operations for those that are remembered");
+                    "there is no operation " + steer.id() + "; `slotkeeper operations` lists the current and recent operations");
             return;
         }
         Operation operation = found.get();
@@ -151,7 +155,10 @@ public final class OperationRequests {
                         () -> propose(requestId, operation.id(), record.get()));
     }
 
-    /** Replicas that an aborted operation has added leave again. */
+    /**
+     * Returns why an abort would risk the last copy of a shard's data. An abort removes the replicas that the operation
+     * has added.
+     */
     private Optional<String> lastCopy(Operation operation, OperationRequest.Steer steer) {
         return steer.action() == OperationRequest.Action.ABORT
                         && operation.plan().kind() == OperationKind.ADD_REPLICA
@@ -202,7 +209,7 @@ public final class OperationRequests {
         return Optional.of(new OperationChanged(
                 operation.id(),
                 operation.state(),
-                new OperationStatus(next, code, "somebody asked for it."),
+                new OperationStatus(next, code, "requested by the operator."),
                 context.now().epochMillis()));
     }
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Tells a lack of nodes from a spare that is late. Spares have often just been started, on a host that is still busy with that, and an
- * agent that misses a second of reports is no reason to send somebody for more nodes.
+ * Distinguishes a real lack of nodes from spares whose heartbeats are late. Spares have often just been started, on a
+ * host that is still busy. A second of missed heartbeats is no reason to ask the operator for more nodes.
  */
 final class SilentSpares {
     private final SpareNodes nodes;
@@ -19,17 +19,17 @@ final class SilentSpares {
         this.nodes = SpareNodes.forShards(context);
     }
 
-    /** Whether the request might be met once they are heard again. */
+    /** Returns whether the request might succeed once the silent spares report again. */
     boolean mayMend(OperationRequest.Start start, RefusedException refused) {
         return !missed(start, refused).isEmpty();
     }
 
-    /** The refusal's text, with the nodes that do not count for their silence alone. */
+    /** Returns the text of the refusal, and names the nodes that were excluded only because they are silent. */
     String explain(OperationRequest.Start start, RefusedException refused) {
         String missed = missed(start, refused).stream().map(Node::agent).collect(Collectors.joining(","));
         return missed.isEmpty()
                 ? refused.getMessage()
-                : refused.getMessage() + "; " + missed + " would do, but node or agent is silent";
+                : refused.getMessage() + "; " + missed + " could be used, but the node or its agent does not respond";
     }
 
     private List<Node> missed(OperationRequest.Start start, RefusedException refused) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the nodes that an operation can use: they are in no shard, are empty and answer. */
+/** Finds the spare nodes that an operation can use: nodes that belong to no shard, are empty and are reachable. */
 final class SpareNodes {
     private final ClusterModel context;
     private final NodeNames names;
@@ -28,30 +28,36 @@ final class SpareNodes {
         this.mayKnowCluster = mayKnowCluster;
     }
 
-    /** They know nobody: the others may keep forgetting one that they had met, and it is to take slots. */
+    /**
+     * Finds spares for a new shard, which must not know any other node. A node that the cluster has met before may
+     * still be on the {@code CLUSTER FORGET} blacklist, and could then not take slots.
+     */
     static SpareNodes forShards(ClusterModel context) {
         return new SpareNodes(context, false);
     }
 
     /**
-     * They may have met this cluster. One that starts at the address of a lost node does so unasked, by a handshake that was meant for that
-     * one.
+     * Finds spares for new replicas, which may already know this cluster. A node that starts at the address of a lost
+     * node meets the cluster by itself, through a handshake that was meant for the lost node.
      */
     static SpareNodes forReplicas(ClusterModel context) {
         return new SpareNodes(context, true);
     }
 
-    /** But for those that were taken out by request. */
+    /** Returns the usable spares, except those that the operator has removed from the cluster. */
     List<Node> waiting() {
         return usable().filter(node -> !isRetired(node)).toList();
     }
 
-    /** Those that were taken out by request, and could be used if somebody named them. */
+    /**
+     * Returns the usable spares that the operator has removed from the cluster. They are used only when a request names
+     * them.
+     */
     List<Node> removed() {
         return usable().filter(this::isRetired).toList();
     }
 
-    /** By agent name or node id. Refuses with {@link RefusedException}. */
+    /** Resolves nodes by agent name or node ID. Throws {@link RefusedException} if one is unknown or cannot be used. */
     List<Node> named(List<String> agents) {
         List<Node> nodes = agents.stream()
                 .map(name -> names.present(name).orElseThrow(() -> names.unknown(name)))
@@ -65,7 +71,10 @@ final class SpareNodes {
         return nodes;
     }
 
-    /** Those that a request could use if they, or their agents, were not silent: of the named ones, or of all where none is named. */
+    /**
+     * Returns the spares that a request could use if they or their agents were not silent. Only the named nodes are
+     * considered, or all nodes if none is named.
+     */
     List<Node> silent(List<String> named) {
         Stream<Node> wanted = named.isEmpty()
                 ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
@@ -84,34 +93,37 @@ final class SpareNodes {
                 .filter(node -> obstacle(node).isEmpty());
     }
 
-    /** Why it cannot be used, and the remedy. */
+    /** Returns why the node cannot be used, with the remedy. */
     private Optional<String> obstacle(Node node) {
         if (isMember(node)) {
-            return Optional.of("is in a shard; name one that is in none");
+            return Optional.of("already belongs to a shard; choose a spare node");
         }
         if (isPromised(node)) {
-            return Optional.of("will be used by an operation that has not ended; name another one");
+            return Optional.of("is reserved for an operation that has not ended; choose another node");
         }
         NodeSight sight = context.sight(node);
         if (!sight.isUp() || sight.view().isEmpty()) {
-            return Optional.of("does not answer; start it and its agent");
+            return Optional.of("does not respond; start the node and its agent");
         }
         if (Formation.isFresh(sight)) {
             return Optional.empty();
         }
         NodeView view = sight.view().get();
         if (view.role() != NodeRole.PRIMARY || view.keys() > 0 || !view.slots().isEmpty()) {
-            return Optional.of("holds keys or slots, or follows a primary; name one that is empty");
+            return Optional.of("holds keys or slots, or is a replica; choose an empty node");
         }
         if (context.state().maintenance().membership().outside().anyMatch(node.id()::equals)) {
             return Optional.of("is still leaving the cluster; try again in a moment");
         }
         return mayKnowCluster && knowsThisCluster(view)
                 ? Optional.empty()
-                : Optional.of("knows other nodes; send it CLUSTER RESET if it is to leave them");
+                : Optional.of("already knows other cluster nodes; to detach it from them, run CLUSTER RESET on it");
     }
 
-    /** A node of another cluster names other owners of slots. With it the two would merge. */
+    /**
+     * Returns whether the node reports the same slot owners as this cluster. Adding a node of another cluster would
+     * merge the two clusters.
+     */
     private boolean knowsThisCluster(NodeView stranger) {
         return context.state().map().shards().stream()
                 .flatMap(shard -> context.sight(shard.primary()).view().stream())

@@ -24,8 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Uses nodes that wait in no shard, as {@link SparePolicy} says: one operation at a time, while all shards are active, and only when
- * the same nodes have waited for {@link #SETTLED_MILLIS}, so that others which are being started can join them.
+ * Puts spare nodes to use according to the {@link SparePolicy}.
+ *
+ * <p>It starts one operation at a time, and only while all shards are active. The set of spares must have been stable
+ * for {@link #SETTLED_MILLIS}, so that nodes which are still starting are included.
  */
 public final class Spares {
     static final long SETTLED_MILLIS = 10_000;
@@ -35,7 +37,7 @@ public final class Spares {
     private final OperationPlanner planner;
     private List<Node> waiting = List.of();
     private long sinceNanos;
-    /** Said once. */
+    /** The last refusal, so that the history records it only once. */
     private String lastRefusal = "";
 
     public Spares(LoopContext context) {
@@ -82,7 +84,10 @@ public final class Spares {
                 : Optional.empty();
     }
 
-    /** Whoever has aborted the forming of a shard does not want it to begin again by itself. */
+    /**
+     * Returns the spares for a new shard, without the nodes of an aborted shard. The operator would not want that shard
+     * to be created again automatically.
+     */
     private List<Node> untried() {
         return SpareNodes.forShards(context).waiting().stream()
                 .filter(node ->
@@ -109,7 +114,7 @@ public final class Spares {
             if (context.propose(new OperationStarted(
                     id, plan, request.settings(), context.now().epochMillis()))) {
                 context.emit(new Effect.Note(
-                        Level.INFO, request.shard(), "SPARES_USED", "Nodes wait in no shard: " + plan.text()));
+                        Level.INFO, request.shard(), "SPARES_USED", "Spare nodes are available, so Slotkeeper will " + plan.text()));
             }
         } catch (RefusedException | PlanRefusedException notNow) {
             if (!notNow.getMessage().equals(lastRefusal)) {
