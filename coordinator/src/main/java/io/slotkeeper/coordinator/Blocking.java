@@ -4,14 +4,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Supplier;
 
-/** Runs a blocking call on a thread of its own, for when no Vert.x worker is there to do it. */
+/** Runs a blocking call on a dedicated thread, for cases in which no Vert.x worker is available. */
 public final class Blocking {
     private Blocking() {}
 
     /**
-     * Starts the call.
+     * Starts the call and returns its result as a future.
      *
-     * @param name of the thread
+     * @param name the name of the thread
      */
     public static <T> Future<T> call(String name, Supplier<T> call) {
         Promise<T> promise = Promise.promise();

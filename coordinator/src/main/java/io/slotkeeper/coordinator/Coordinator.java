@@ -52,8 +52,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One coordinator: the log and the bus start side by side (in a group, the log waits until the others were asked), then the control
- * loop, then the interfaces. What was started is stopped in reverse order, also when a later part fails to start.
+ * Starts and stops the components of one coordinator.
+ *
+ * <p>The Raft log and the cluster bus start in parallel. In a group of several coordinators, the log opens only after
+ * the other coordinators have been queried. The control loop starts next, and the public interfaces start last.
+ * Components stop in reverse order, also when a later component fails to start.
  *
  * <p>Methods may be called from any thread.
  */
@@ -63,7 +66,7 @@ public final class Coordinator {
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_POLL_MILLIS = 20;
     private static final long PRUNE_MEMBERS_MILLIS = 60_000;
-    /** Name of a Raft group of one; larger ones draw theirs. */
+    /** The name of a Raft group that has a single coordinator. Larger groups generate a random name. */
     private static final String GROUP = "slotkeeper";
 
     private final CoordinatorOptions options;
@@ -81,7 +84,7 @@ public final class Coordinator {
 
     private Coordinator(CoordinatorOptions options) {
         this.options = options;
-        // A group may have grown or shrunk since somebody wrote down how to start this one.
+        // The group may have grown or shrunk since --peers was configured, so the data directory takes precedence.
         this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
         this.control = new Control(
                 options.id(),
@@ -95,12 +98,13 @@ public final class Coordinator {
     }
 
     /**
-     * A coordinator that is being started.
+     * A handle for a coordinator that is starting.
      *
-     * @param future completes when its interfaces listen. Fails, with everything stopped again, when a port is taken, the data
-     *     directory cannot be used, or the cluster cannot be joined; the exception names the remedy
-     * @param giveUp ends its waiting for the others of its group, so that the future completes or fails soon; may be called
-     *     from any thread, also later
+     * @param future completes when the coordinator's interfaces are listening. Fails if a port is in use, the data
+     *     directory is unusable, or the cluster cannot be joined. All components are stopped in that case, and the
+     *     exception message names the remedy
+     * @param giveUp cancels the wait for the other coordinators, so that the future completes or fails soon. May be
+     *     called from any thread, also after the start has completed
      */
     public record Start(Future<Coordinator> future, Runnable giveUp) {}
 
@@ -146,7 +150,9 @@ public final class Coordinator {
         return group;
     }
 
-    /** One after the other: nobody votes before the others were asked. */
+    /**
+     * Starts the bus first and the log second, because a coordinator must not vote before it has queried the others.
+     */
     private Future<Void> startInGroup(ClusterBus bus) {
         CoordinatorGroup group = among(bus);
         cancelled.future().onSuccess(v -> group.cancel());
@@ -164,12 +170,15 @@ public final class Coordinator {
                 .compose(opened -> serve(opened, bus));
     }
 
-    /** Others may take long to come, or never do: whoever asks is told so. At a port that is drawn nobody could ask. */
+    /**
+     * Starts a temporary HTTP server that reports what this coordinator is waiting for. The other coordinators may
+     * start late or never. The server is skipped for an ephemeral port, which no client could know.
+     */
     private Future<Void> answerMeanwhile(Vertx vertx, CoordinatorGroup group) {
         if (options.httpPort() == 0) {
             return Future.succeededFuture();
         }
-        Supplier<String> text = () -> "coordinator " + options.id() + " does not serve yet: " + group.waitingFor();
+        Supplier<String> text = () -> "coordinator " + options.id() + " is not ready yet: " + group.waitingFor();
         return WaitingApi.start(vertx, access, options.host(), options.httpPort(), text)
                 .onSuccess(api -> {
                     waiting = Optional.of(api);
@@ -185,7 +194,7 @@ public final class Coordinator {
 
     private void logStarted(ConsensusLog started) {
         log = started;
-        // Closing blocks; the log's own thread must not wait for itself, nor may an event loop.
+        // Closing blocks, so it must run neither on the log's own thread nor on an event loop.
         parts.add(() -> Blocking.call("close-log", () -> {
             started.close();
             return null;
@@ -228,7 +237,7 @@ public final class Coordinator {
                 .compose(v -> startBridge(vertx))
                 .compose(v -> startTopologyPort(bus, publisher))
                 .onSuccess(v -> LOG.info(
-                        "Coordinator {} serves at {}://{}:{}.",
+                        "Coordinator {} is listening at {}://{}:{}.",
                         options.id(),
                         access.isEncrypted() ? "https" : "http",
                         options.host(),
@@ -258,14 +267,12 @@ public final class Coordinator {
         access = opened;
         if (options.identity().isEmpty() && !isLocal(options.host())) {
             LOG.warn(
-                    "Whoever reaches {} may give orders to agents and coordinators: they know each other by no certificate."
-                            + " Make some by `slotkeeper certs`, and name them by --cluster-ca-file, --cluster-cert-file and"
-                            + " --cluster-key-file.",
+                    "Agents and coordinators do not authenticate each other, so anyone who can reach {} can send them commands." + " Create certificates with `slotkeeper certs`, and set --cluster-ca-file, --cluster-cert-file and" + " --cluster-key-file.",
                     options.host());
         }
         if (!opened.isGuarded() && !isLocal(options.host())) {
             LOG.warn(
-                    "Whoever reaches {} may change the cluster: REST wants no token. Name a file by --api-tokens-file.",
+                    "The REST API requires no token, so anyone who can reach {} can change the cluster. Set --api-tokens-file.",
                     options.host());
         }
         parts.addImmediate(opened::close);
@@ -276,9 +283,12 @@ public final class Coordinator {
     }
 
     /**
-     * Serves nobody before this coordinator knows what its leader knows: the map must not go back in the eyes of those who
-     * come from another one. Without a leader there is nothing to wait for; but a leader may take some seconds to find one that
-     * comes back, on a busy machine more than three. One that is alone has taken its whole log in when it leads.
+     * Delays serving until this coordinator has caught up with the leader. Otherwise a client that switches over from
+     * another coordinator could see the slot map go back to an older version.
+     *
+     * <p>The wait has a deadline, because there may be no leader. The deadline is generous, because a leader can take
+     * several seconds to reconnect to a restarted follower (more than three on a busy machine). A single coordinator
+     * has applied its whole log as soon as it is the leader.
      */
     private Future<Void> catchUp(Vertx vertx, BooleanSupplier knowsAll) {
         Promise<Void> caughtUp = Promise.promise();
@@ -288,7 +298,7 @@ public final class Coordinator {
             if (knowsAll.getAsBoolean() || late) {
                 vertx.cancelTimer(timer);
                 if (late) {
-                    LOG.warn("Coordinator {} serves without having heard of a leader.", options.id());
+                    LOG.warn("Coordinator {} has not caught up with a leader, and starts serving requests anyway.", options.id());
                 }
                 caughtUp.complete();
             }
@@ -311,7 +321,7 @@ public final class Coordinator {
                 .mapEmpty();
     }
 
-    /** Where the others of the group reach it, which may be by a name. */
+    /** Returns the host at which the other coordinators reach this one. The host may be a DNS name. */
     private String reachedAt() {
         String raft = options.peers().get(options.id());
         return raft.substring(0, raft.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
@@ -334,8 +344,8 @@ public final class Coordinator {
     }
 
     /**
-     * Hands the leadership over, then stops all parts, the last started first; goes on when one fails, and then fails with
-     * that.
+     * Transfers the leadership, then stops all components in reverse start order. If a component fails to stop, the
+     * remaining components are still stopped, and the returned future fails.
      */
     public synchronized Future<Void> stop() {
         Future<Void> handedOver = log == null
@@ -344,17 +354,23 @@ public final class Coordinator {
         return parts.stopAfter(handedOver);
     }
 
-    /** The port of REST and WebSocket. */
+    /** Returns the port of the REST and WebSocket interface. */
     public int httpPort() {
         return http.port();
     }
 
-    /** Completes, with a sentence for the user, when it cannot go on by itself and should be stopped. */
+    /**
+     * Returns a stage that completes with a message for the operator when this coordinator has failed and must be
+     * stopped.
+     */
     public CompletionStage<String> ended() {
-        return log.failed().thenApply(reason -> "Coordinator " + options.id() + " cannot go on: " + reason + ".");
+        return log.failed().thenApply(reason -> "Coordinator " + options.id() + " cannot continue: " + reason + ".");
     }
 
-    /** Completes, with a sentence for the user, when it was taken out of its group and should be stopped. */
+    /**
+     * Returns a future that completes with a message for the operator when this coordinator has been removed from its
+     * group and must be stopped.
+     */
     public Future<String> dismissed() {
         return dismissed.future();
     }

@@ -15,26 +15,27 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Everything that a coordinator is told at its start.
+ * The startup settings of a coordinator.
  *
- * @param id stable id within the group, e.g. {@code c1}
- * @param host address that everything binds to
- * @param httpPort REST, WebSocket and metrics; 0 takes any free port
- * @param clusterPort Hazelcast
- * @param seeds {@code host:port} of Hazelcast members to look for
- * @param peers Raft address of every coordinator of the group by id, this one included
- * @param dataDir directory of the log and its snapshots; created when missing
- * @param bridgePort TCP event-bus bridge, 0 for none
- * @param eventBusPort where applications reach its event bus; 0 for any free port
- * @param zone failure domain, empty when unknown
- * @param replacement when it stands in for the coordinator of this id, whose data directory is lost
- * @param keepWayBack write nothing that the release before could not read
- * @param drills which faults it makes on purpose, or has its agents make, when asked
- * @param access how REST, the stream and the bridge are guarded
- * @param identity by which agents and coordinators know each other; absent: whoever reaches their ports is believed
- * @param topology the port for clients of Redis Cluster and of Sentinel
- * @param notifications who is told of what happens
- * @param control what the control loop is told
+ * @param id the stable ID within the group, e.g. {@code c1}
+ * @param host the address that all ports bind to
+ * @param httpPort the port for REST, WebSocket and metrics; 0 selects any free port
+ * @param clusterPort the Hazelcast port
+ * @param seeds {@code host:port} of the Hazelcast members to contact
+ * @param peers the Raft address of every coordinator of the group by ID, including this coordinator
+ * @param dataDir the directory of the Raft log and its snapshots; created if missing
+ * @param bridgePort the port of the TCP event-bus bridge; 0 disables the bridge
+ * @param eventBusPort the port at which applications reach the event bus; 0 selects any free port
+ * @param zone the failure domain; empty if unknown
+ * @param replacement when this coordinator replaces one with the same ID whose data directory was lost
+ * @param keepWayBack whether to write only data that the previous release can read, so that a rollback stays possible
+ * @param drills the faults that this coordinator or its agents may inject on request
+ * @param access authentication and encryption of REST, the stream and the bridge
+ * @param identity the certificates with which agents and coordinators authenticate each other; if empty, any process
+ *     that reaches their ports is trusted
+ * @param topology the port for Redis Cluster and Sentinel clients
+ * @param notifications where to send notifications, and for which history events
+ * @param control the settings of the control loop
  */
 public record CoordinatorOptions(
         String id,
@@ -73,23 +74,22 @@ public record CoordinatorOptions(
         peers = Map.copyOf(peers);
         if (!peers.containsKey(id)) {
             throw new IllegalArgumentException(
-                    "peers name " + peers.keySet() + " but not '" + id + "'; --peers must list this coordinator too");
+                    "--peers lists " + peers.keySet() + " but not '" + id + "'; --peers must list this coordinator too");
         }
         if (peers.size() > MAX_PEERS) {
             throw new IllegalArgumentException("--peers lists " + peers.size()
-                    + " coordinators; more than 5 make every decision slower and nothing safer: list 1, 3 or 5");
+                    + " coordinators; more than 5 slow down every decision without adding safety: list 1, 3 or 5");
         }
         if (Set.copyOf(peers.values()).size() < peers.size()) {
             throw new IllegalArgumentException(
                     "--peers " + new TreeMap<>(peers) + " has one address twice; each coordinator needs its own");
         }
         if (replacement != Replacement.NEVER && peers.size() == 1) {
-            throw new IllegalArgumentException("--replace takes the log from the other coordinators of the group, but"
-                    + " --peers lists only this one; restore the data directory from a backup");
+            throw new IllegalArgumentException("--replace copies the Raft log from the other coordinators, but" + " --peers lists only this one; restore the data directory from a backup");
         }
         if (peers.size() % 2 == 0) {
             throw new IllegalArgumentException("a group of " + peers.size()
-                    + " coordinators survives no more losses than one of " + (peers.size() - 1)
+                    + " coordinators tolerates no more failures than a group of " + (peers.size() - 1)
                     + "; --peers must list 1, 3 or 5");
         }
     }

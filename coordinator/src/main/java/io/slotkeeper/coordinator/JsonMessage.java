@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 
-/** JSON objects as coordinators send them to each other. Stateless. */
+/** Encodes and decodes the JSON objects that coordinators send to each other. Stateless. */
 public final class JsonMessage {
     private JsonMessage() {}
 
@@ -12,9 +12,9 @@ public final class JsonMessage {
     }
 
     /**
-     * Reads an object.
+     * Decodes a JSON object.
      *
-     * @throws io.vertx.core.json.DecodeException if the bytes are none
+     * @throws io.vertx.core.json.DecodeException if the bytes are not a JSON object
      */
     public static JsonObject decode(byte[] bytes) {
         return new JsonObject(Buffer.buffer(bytes));

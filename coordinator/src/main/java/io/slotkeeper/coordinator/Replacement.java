@@ -1,11 +1,17 @@
 package io.slotkeeper.coordinator;
 
-/** When a coordinator whose data directory is empty stands in for the one of its id that the group remembers. */
+/** Specifies when a coordinator with an empty data directory replaces the group member that has the same ID. */
 public enum Replacement {
-    /** Never: it may be the wrong directory. */
+    /** Never replace the member: an empty directory may just be the wrong directory. */
     NEVER,
-    /** Now. It does not start when its directory holds a log, so that nobody leaves this on by mistake. */
+    /**
+     * Replace the member at this start. The coordinator refuses to start if its directory holds a log, so that the flag
+     * is not left on by mistake.
+     */
     ONCE,
-    /** At every start that finds the directory empty: for volumes that come back whole or are lost for good. */
+    /**
+     * Replace the member at every start with an empty directory. This suits volumes that either return intact or are
+     * lost permanently.
+     */
     WHEN_EMPTY
 }

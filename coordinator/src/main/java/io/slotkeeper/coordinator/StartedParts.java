@@ -5,16 +5,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Supplier;
 
-/** How to stop what a coordinator has started until now. Thread-safe. */
+/** Tracks the components that a coordinator has started, so that they can be stopped. Thread-safe. */
 final class StartedParts {
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
 
-    /** A part that has stopped when the future is complete. */
+    /** Registers a component that stops asynchronously. */
     synchronized void add(Supplier<Future<Void>> stop) {
         stops.push(stop);
     }
 
-    /** A part that has stopped when the call returns. */
+    /** Registers a component that stops synchronously. */
     void addImmediate(Runnable stop) {
         add(() -> {
             stop.run();
@@ -22,7 +22,10 @@ final class StartedParts {
         });
     }
 
-    /** Stops each once, the last started first; goes on after a failure, and then fails with the last one. */
+    /**
+     * Stops each component once, in reverse start order, after {@code first} has completed. Continues after a failure,
+     * and then fails with the last failure.
+     */
     synchronized Future<Void> stopAfter(Future<Void> first) {
         Future<Void> all = first;
         while (!stops.isEmpty()) {

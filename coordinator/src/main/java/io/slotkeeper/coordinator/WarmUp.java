@@ -10,17 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When a coordinator plays its {@link Rehearsal}: during its start, which waits for others most of the time, and not later, when it may lead and
- * leases need the processor. One that founds a cluster alone defers all rounds but one: nobody has a lease yet, and forming waits for Redis much of the time.
+ * Schedules the JIT warm-up ({@link Rehearsal}).
+ *
+ * <p>The warm-up normally runs during startup, which mostly waits for other processes. Later the coordinator may be the
+ * leader and needs the CPU for lease renewals. A single coordinator that bootstraps a new cluster defers all rounds but
+ * one: no primary holds a lease yet, and forming the cluster mostly waits for Redis.
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final int MOST_LATE_ROUNDS = 6;
-    /** A short warm-up leaves the compiler little to catch up with. */
+    /** A short warm-up needs few late rounds, because it leaves the JIT compiler little backlog. */
     private static final int ROUNDS_PER_LATE_ROUND = 40;
 
     private static final long LATE_ROUND_MILLIS = 1000;
-    /** It gives way for some three seconds in all. */
+    /** Limits the time that deferred rounds yield to other work to about three seconds in total. */
     private static final int MOST_LOOKS = 150;
 
     private static final long LOOK_NANOS = 20_000_000;
@@ -35,17 +38,20 @@ final class WarmUp {
         this.beforeServing = play(deferred ? 1 : 1 + rounds);
     }
 
-    /** Begins it on a thread of its own. */
+    /** Starts the warm-up on a dedicated thread. */
     static WarmUp begin(int rounds, boolean foundsAlone) {
         return new WarmUp(rounds, foundsAlone && Runtime.getRuntime().availableProcessors() > 1);
     }
 
-    /** What the start has to wait for. */
+    /** Returns the part of the warm-up that must complete before the coordinator serves requests. */
     Future<?> beforeServing() {
         return beforeServing;
     }
 
-    /** Plays the rest, now that the coordinator serves; what was deferred gives way while {@code busy} holds. Nobody need wait for it. */
+    /**
+     * Runs the remaining rounds after the coordinator has started serving. Deferred rounds yield while {@code busy} is
+     * true. Callers do not need to wait for the result.
+     */
     Future<?> finish(Vertx vertx, BooleanSupplier busy) {
         if (rounds == 0) {
             return Future.succeededFuture();
@@ -53,10 +59,13 @@ final class WarmUp {
         return (deferred ? playInGaps(busy) : beforeServing)
                 .onFailure(failure -> LOG.warn("The warm-up failed.", failure))
                 .compose(played -> playCompiledCode(vertx))
-                .onFailure(stopped -> LOG.debug("The warm-up has ended early: {}", stopped.toString()));
+                .onFailure(stopped -> LOG.debug("The warm-up ended early: {}", stopped.toString()));
     }
 
-    /** The compiler is seconds behind the warm-up, and the first run of what it has made links every call. */
+    /**
+     * Runs a few late rounds to execute the compiled code once. The JIT compiler lags seconds behind the warm-up, and
+     * the first run of compiled code has to link every call.
+     */
     private Future<?> playCompiledCode(Vertx vertx) {
         Future<?> played = Future.succeededFuture();
         for (int i = 0; i < Math.min(MOST_LATE_ROUNDS, rounds / ROUNDS_PER_LATE_ROUND); i++) {
@@ -68,7 +77,7 @@ final class WarmUp {
     private Future<Integer> playInGaps(BooleanSupplier busy) {
         AtomicInteger looksLeft = new AtomicInteger(MOST_LOOKS);
         return Blocking.call(
-                "rehearse",
+                "jit-warm-up",
                 () -> Rehearsal.play(rounds, () -> {
                     while (busy.getAsBoolean() && looksLeft.getAndDecrement() > 0) {
                         LockSupport.parkNanos(LOOK_NANOS);
@@ -77,6 +86,6 @@ final class WarmUp {
     }
 
     private static Future<Integer> play(int rounds) {
-        return Blocking.call("rehearse", () -> Rehearsal.play(rounds));
+        return Blocking.call("jit-warm-up", () -> Rehearsal.play(rounds));
     }
 }

@@ -4,8 +4,9 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 
 /**
- * A request is refused. The message names the input, the rule and the remedy, and is shown to the client. It has no
- * stack trace, for it is an answer, and anyone can ask for many.
+ * Signals that a request is refused. The message is shown to the client, and names the input, the violated rule and the
+ * remedy. The exception has no stack trace, because it is a regular response that any client can trigger at a high
+ * rate.
  */
 final class ApiException extends RuntimeException {
     private final int status;
@@ -27,12 +28,12 @@ final class ApiException extends RuntimeException {
         this(refused.code(), refused.text());
     }
 
-    /** HTTP status. */
+    /** Returns the HTTP status. */
     int status() {
         return status;
     }
 
-    /** Stable code. */
+    /** Returns the stable reason code. */
     String code() {
         return code;
     }

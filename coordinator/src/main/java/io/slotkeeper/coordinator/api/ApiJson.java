@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The JSON documents of the REST interface. Stateless and safe for any thread. */
+/** Builds the JSON documents of the REST API. Stateless and thread-safe. */
 public final class ApiJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -42,7 +42,7 @@ public final class ApiJson {
         return JSON.objectNode();
     }
 
-    /** Which shard serves a slot. */
+    /** Describes a slot and the shard that serves it. */
     static ObjectNode slot(int slot, Shard shard, SlotMap map) {
         ObjectNode json = JSON.objectNode().put("slot", slot).put("shard", shard.id());
         json.put("version", map.version()).set("primary", FrameEncoder.node(shard.primary(), map));
@@ -51,7 +51,7 @@ public final class ApiJson {
         return json;
     }
 
-    /** A shard of the slot map with what the analysis says of it, when it says anything. */
+    /** Describes a shard of the slot map, together with its analysis results if there are any. */
     static ObjectNode shard(Shard shard, Optional<ShardStatus> status, SlotMap map) {
         ObjectNode json = FrameEncoder.shard(shard, map);
         json.put("slotCount", shard.slots().size());
@@ -125,7 +125,7 @@ public final class ApiJson {
         return json;
     }
 
-    /** How the cluster is as a whole. */
+    /** Describes the overall state of the cluster, without nodes and shards. */
     static ObjectNode summary(CoordinatorOperations operations, ClusterOverview overview) {
         ClusterState state = operations.state();
         ObjectNode json = JSON.objectNode()
@@ -152,7 +152,10 @@ public final class ApiJson {
         return warnings;
     }
 
-    /** An answer to who changes a primary or the owner of slots, with what that does harm to, if there is any. */
+    /**
+     * Adds the cluster's warnings, if any, to the response to a request that changes a primary or the owner of slots.
+     * The warnings name problems that such a change would expose.
+     */
     static JsonNode warned(JsonNode answer, ClusterOverview before) {
         if (!before.warnings().isEmpty() && answer instanceof ObjectNode object) {
             object.set("warnings", warnings(before));
@@ -160,7 +163,7 @@ public final class ApiJson {
         return answer;
     }
 
-    /** An entry as {@code /v1/history} has it. */
+    /** Describes a history event in the format of {@code /v1/history}. */
     public static ObjectNode historyEntry(HistoryEntry entry) {
         ObjectNode json = JSON.objectNode()
                 .put("sequence", entry.sequence())

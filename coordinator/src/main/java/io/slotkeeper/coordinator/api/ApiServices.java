@@ -9,15 +9,15 @@ import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import java.util.Objects;
 
 /**
- * What the HTTP interface serves.
+ * The services behind the HTTP interface.
  *
- * @param operations what is asked
+ * @param operations provides the cluster state and executes requests
  * @param publisher streams the slot map
- * @param registry read at {@code /metrics}
- * @param access who may use it, and how connections are encrypted
- * @param group the coordinators that people can turn to
- * @param groupOperations who changes that group
- * @param memberStates which agents are members
+ * @param registry the metrics that {@code /metrics} exposes
+ * @param access authentication and TLS settings
+ * @param group the coordinators that clients can connect to
+ * @param groupOperations adds and removes coordinators
+ * @param memberStates the membership state of the agents
  */
 public record ApiServices(
         CoordinatorOperations operations,

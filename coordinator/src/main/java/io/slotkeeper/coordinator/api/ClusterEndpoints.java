@@ -14,7 +14,7 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** Shards, nodes, history, operations and the whole cluster's status. */
+/** Serves the read-only endpoints for shards, nodes, history, trends and the cluster status. */
 final class ClusterEndpoints {
     private static final long DEFAULT_HISTORY = 100;
 
@@ -75,7 +75,7 @@ final class ClusterEndpoints {
                 .map(status -> ApiJson.node(status, operations.load(), memberStates))
                 .orElseThrow(() -> new ApiException(
                         RefusalCode.UNKNOWN_NODE,
-                        "there is no node or agent '" + wanted + "'; give a node id of 40 digits or an agent's name,"
+                        "there is no node or agent '" + wanted + "'; give a 40-digit node ID or an agent name,"
                                 + " see /v1/nodes"));
     }
 

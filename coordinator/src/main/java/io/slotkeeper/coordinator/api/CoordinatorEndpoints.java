@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** {@code /v1/coordinators}: who belongs to the group, and how that changes. */
+/** Serves {@code /v1/coordinators}, which lists, adds and removes the coordinators of the group. */
 final class CoordinatorEndpoints {
     private static final Set<String> FIELDS = Set.of("id", "address");
     private static final Pattern ADDRESS = Pattern.compile("[^\\s,=@]+:\\d{1,5}");
@@ -50,8 +50,7 @@ final class CoordinatorEndpoints {
     private void add(RoutingContext ctx) {
         JsonNode body = JsonBody.read(JsonBody.bytesOf(ctx), FIELDS);
         GroupChange change = new GroupChange(
-                text(body, "id", ID, "a name without blanks, ',', '=' and '@'"),
-                Optional.of(text(body, "address", ADDRESS, "host:port, where its log is reached")));
+                text(body, "id", ID, "a name without whitespace, ',', '=' or '@'"), Optional.of(text(body, "address", ADDRESS, "host:port, the coordinator's Raft address")));
         Responses.json(ctx, group.request(change), result -> reply(change, result));
     }
 

@@ -12,38 +12,39 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What REST, WebSocket and event bus ask of this coordinator. May be called from any event loop; futures complete on the
- * caller's context.
+ * The operations that REST, WebSocket and the event bus call on this coordinator. Methods may be called from any event
+ * loop, and futures complete on the caller's context.
  */
 public interface CoordinatorOperations {
-    /** Replicated state as applied here. Never blocks. */
+    /** Returns the replicated state as applied on this coordinator. Never blocks. */
     ClusterState state();
 
-    /** Live particulars; on a follower these are its own view of the reports it hears. */
+    /** Returns the live status of the cluster. A follower builds it from the heartbeats that it receives itself. */
     Future<ClusterOverview> overview();
 
-    /** What the cluster has to do, for people. */
+    /** Returns the load metrics of the cluster, for display only. */
     ClusterLoad load();
 
     /**
-     * How the operation that is under way gets on. The leader knows most, so a follower asks it; when it does not answer
-     * within half a second, this is the follower's own view.
+     * Returns the progress of the running operation. A follower asks the leader, which has the most accurate data. If
+     * the leader does not respond within 500 ms, the follower returns its own view.
      */
     Future<Optional<LiveProgress>> liveProgress();
 
     /**
-     * Hears of each operation that ends while this coordinator leads, but not of those that ended before.
+     * Registers a listener for operations that end while this coordinator is the leader. Operations that ended earlier
+     * are not reported.
      *
      * @param listener called on the control loop's context; must not block
      */
     void onOperationEnded(Consumer<Operation> listener);
 
-    /** Has the leader do something: this coordinator if it leads, else the one that does. */
+    /** Submits a request to the leader. A follower forwards the request. */
     <A extends Result> Future<A> ask(Request<A> request);
 
-    /** This coordinator's id. */
+    /** Returns the ID of this coordinator. */
     String id();
 
-    /** The leader's id, when known. */
+    /** Returns the ID of the leader, if known. */
     Optional<String> leader();
 }

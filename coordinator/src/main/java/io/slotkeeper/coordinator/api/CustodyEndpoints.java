@@ -10,27 +10,30 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** {@code POST /v1/observe}, {@code /v1/adopt} and {@code /v1/release}: who acts on the nodes. */
+/**
+ * Serves {@code POST /v1/observe}, {@code /v1/adopt} and {@code /v1/release}, which change the management mode of the
+ * cluster.
+ */
 record CustodyEndpoints(CoordinatorOperations operations) {
     private static final Set<String> FIELDS = Set.of("dryRun");
 
     List<RestOperation> endpoints() {
         return Arrays.stream(CustodyWish.values())
-                .map(wish -> RestOperation.post("/v1/" + wish.label(), ctx -> wish(ctx, wish)))
+                .map(action -> RestOperation.post("/v1/" + action.label(), ctx -> handle(ctx, action)))
                 .toList();
     }
 
-    private void wish(RoutingContext ctx, CustodyWish wish) {
-        CustodyRequest request = read(wish, JsonBody.bytesOf(ctx));
+    private void handle(RoutingContext ctx, CustodyWish action) {
+        CustodyRequest request = read(action, JsonBody.bytesOf(ctx));
         Responses.json(ctx, operations.ask(request), result -> reply(request, result));
     }
 
-    /** Reads what a client sends with a wish. */
-    static CustodyRequest read(CustodyWish wish, byte[] body) {
-        return new CustodyRequest(wish, JsonBody.flag(JsonBody.read(body, FIELDS), "dryRun"));
+    /** Parses the request body for a management action. */
+    static CustodyRequest read(CustodyWish action, byte[] body) {
+        return new CustodyRequest(action, JsonBody.flag(JsonBody.read(body, FIELDS), "dryRun"));
     }
 
-    /** What is answered. */
+    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
     static JsonNode reply(CustodyRequest request, CustodyResult result) {
         if (result instanceof CustodyResult.Told told) {
             return ApiJson.object()

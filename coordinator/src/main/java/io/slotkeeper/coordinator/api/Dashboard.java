@@ -14,11 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The page for people at {@code /}, and the files that it is made of. They say nothing of the cluster, so they need no token; the page asks for
- * one when it reads the cluster through the same interface as everybody else.
+ * Serves the dashboard page at {@code /} and its static files. These files contain no cluster data, so they need no
+ * token. The page prompts for a token when it reads the cluster state through the regular API.
  *
- * <p>When its coordinator is gone, the page goes to another one of the group. It may look for those, and hands its token over in a form:
- * a URL would be kept by the browser.
+ * <p>If its coordinator goes down, the page switches to another coordinator of the group. The content security policy
+ * therefore allows connections to those coordinators. The page passes its token in a form, because the browser would
+ * store a URL.
  */
 final class Dashboard {
     private static final String FILES = "/io/slotkeeper/coordinator/dashboard/";
@@ -67,7 +68,10 @@ final class Dashboard {
         files.put("preact.js", Resources.read(PREACT));
     }
 
-    /** Takes a page in that comes from another coordinator: the one request that may come from elsewhere, since it does nothing here. */
+    /**
+     * Mounts the route that accepts a page switching over from another coordinator. This is the only cross-origin
+     * request that is allowed, because it changes nothing.
+     */
     void mountEntrance(Router router) {
         router.post(ENTRANCE)
                 .handler(BodyHandler.create(false).setBodyLimit(LONGEST_FORM))
@@ -79,12 +83,12 @@ final class Dashboard {
         router.get("/dashboard/:file").handler(ctx -> send(ctx, ctx.pathParam("file")));
     }
 
-    /** What it shows: behind the check of tokens, as all that tells of the cluster. */
+    /** Mounts the route for the dashboard's data. Like all cluster data, it must be mounted after the token check. */
     void mountState(Router router) {
         router.get("/dashboard/state").handler(state::answer);
     }
 
-    /** Programs that ask for this path get the list of paths, as ever. */
+    /** Serves the page to browsers. Other clients fall through to the plain-text list of paths. */
     private void page(RoutingContext ctx) {
         String accepted = ctx.request().getHeader(HttpHeaders.ACCEPT);
         if (accepted != null && accepted.contains("text/html")) {
@@ -117,7 +121,10 @@ final class Dashboard {
         Responses.send(ctx, 200, TYPES.get(name.substring(name.lastIndexOf('.') + 1)), content);
     }
 
-    /** Nothing from elsewhere, nothing inline, nowhere to send anything but here and to the other coordinators. */
+    /**
+     * Returns the content security policy: no external or inline resources, and requests only to the coordinators of
+     * this group.
+     */
     private String policy() {
         String others = others();
         return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'" + others

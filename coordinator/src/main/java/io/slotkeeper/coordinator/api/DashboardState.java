@@ -20,20 +20,22 @@ import java.util.function.ToLongFunction;
 import java.util.zip.CRC32C;
 
 /**
- * What the page asks for every two seconds: {@code /v1/status} in three parts, so that a large cluster costs little.
+ * Serves the data that the dashboard polls every two seconds. The response is {@code /v1/status} split into three
+ * parts, which keeps polling cheap for large clusters:
  *
- * <pre>
- * how the cluster is as a whole    always
- * shards and nodes                 unless they are as in the answer whose {@code digest} the page names as {@code known}
- * figures of the nodes             always, a list for each figure, in the order of the nodes
- * </pre>
+ * <ul>
+ *   <li>The cluster summary is always sent.
+ *   <li>Shards and nodes are omitted if the query parameter {@code known} matches their current {@code digest}.
+ *   <li>Node metrics are always sent, as one array per metric in node order.
+ * </ul>
  *
- * All pages that ask within {@link #LASTS_NANOS} get the same, unless anything was decided since. Belongs to one event loop.
+ * <p>All requests within {@link #LASTS_NANOS} share one snapshot, unless the slot map or the history has changed. An
+ * instance is confined to one event loop.
  */
 final class DashboardState {
     private static final long LASTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The rest changes all the time, or only tells of that. */
+    /** The node fields that the digest covers. The other fields change constantly, or only describe values that do. */
     private static final List<String> OF_NODES = List.of(
             "id",
             "host",
@@ -56,7 +58,7 @@ final class DashboardState {
             NodeLoad.EVICTIONS_PER_SECOND,
             NodeLoad.SLOWEST_ANSWER_MICROS);
 
-    /** The stream tells the rest. */
+    /** The shard fields that the digest covers. The dashboard gets the other fields from the slot map stream. */
     private static final List<String> OF_SHARDS = List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
 
     private final CoordinatorOperations operations;
@@ -65,9 +67,9 @@ final class DashboardState {
     private long version = -1;
     private long entry = -1;
     private long sinceNanos;
-    private Future<Picture> last = Future.failedFuture("nobody has asked yet");
+    private Future<Picture> last = Future.failedFuture("no snapshot has been requested yet");
 
-    /** One look at the cluster, written down once for all who want it. */
+    /** A snapshot of the cluster status, serialized once and shared by all requests. */
     private record Picture(
             ClusterOverview overview, String digest, RawValue shards, RawValue nodes, RawValue figures) {}
 
@@ -91,7 +93,10 @@ final class DashboardState {
         });
     }
 
-    /** A page that has it need not ask for the history, nor for operations that stand still. */
+    /**
+     * Returns the sequence number of the newest history event. While it is unchanged, the dashboard does not need to
+     * reload the history or idle operations.
+     */
     private long lastEntry() {
         List<HistoryEntry> history = operations.state().history();
         return history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
@@ -142,7 +147,7 @@ final class DashboardState {
         return json;
     }
 
-    /** -1 stands for what is not known. */
+    /** Adds one array of values. An unknown value is -1. */
     private static <T> void column(ObjectNode json, String name, List<T> rows, ToLongFunction<T> value) {
         ArrayNode column = json.putArray(name);
         rows.forEach(row -> column.add(value.applyAsLong(row)));

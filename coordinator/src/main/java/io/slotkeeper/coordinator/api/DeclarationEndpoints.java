@@ -13,11 +13,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code /v1/declared}: ACL users, settings and libraries of functions that all nodes have alike. Tells no passwords, not even as hashes. */
+/**
+ * Serves {@code /v1/declared}: the managed ACL users, settings and function libraries, which are kept identical on all
+ * nodes. Responses never contain passwords or password hashes.
+ */
 record DeclarationEndpoints(CoordinatorOperations operations) {
     private static final Set<String> FIELDS =
             Set.of("user", "rules", "keepPasswords", "setting", "value", "function", "code", "remove", "force");
-    /** The field with a name, its kind, and the field with the value. */
+    /**
+     * For each kind of managed item: the JSON field with its name, its key prefix, and the JSON field with its value.
+     */
     private static final List<Kind> KINDS = List.of(
             new Kind("user", Declared.USER, "rules"),
             new Kind("setting", Declared.SETTING, "value"),
@@ -71,14 +76,14 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         if (named.size() != 1) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,
-                    "name one user, one setting or one library, e.g. {\"setting\":\"maxclients\",\"value\":\"5000\"}");
+                    "specify exactly one user, setting or function library, e.g. {\"setting\":\"maxclients\",\"value\":\"5000\"}");
         }
         Kind kind = named.get(0);
         boolean remove = JsonBody.flag(json, "remove");
         JsonNode value = json.path(kind.value());
         if (remove == value.isTextual()) {
             throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "give either " + kind.value() + " as a text, or \"remove\":true");
+                    ProblemCode.INVALID_REQUEST, "specify either " + kind.value() + " as a string, or \"remove\":true");
         }
         return new MaintenanceRequest.Declare(
                 kind.prefix() + JsonBody.text(json, kind.field()).orElseThrow(),

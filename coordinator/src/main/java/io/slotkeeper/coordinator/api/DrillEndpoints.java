@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code POST /v1/drills}: a fault on purpose. */
+/** Serves {@code POST /v1/drills}, which injects a fault on purpose. */
 record DrillEndpoints(CoordinatorOperations operations) {
     private static final Set<String> FIELDS = Set.of("fault", "node", "shard", "forMillis", "dryRun");
 
@@ -39,11 +39,11 @@ record DrillEndpoints(CoordinatorOperations operations) {
         if (superfluous) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,
-                    "a drill of " + name(fault) + " is about "
+                    "the drill " + name(fault) + " targets "
                             + switch (fault.target()) {
-                                case NODE -> "a node: leave the field shard out";
-                                case SHARD -> "a shard: leave the field node out";
-                                case LEADER -> "the leader: leave the fields node and shard out";
+                                case NODE -> "a node: omit the field shard";
+                                case SHARD -> "a shard: omit the field node";
+                                case LEADER -> "the leader: omit the fields node and shard";
                             });
         }
         try {

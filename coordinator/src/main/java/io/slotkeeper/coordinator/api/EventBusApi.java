@@ -20,34 +20,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers requests on the event bus. A refusal is a reply failure whose code is the HTTP status of the same refusal and
- * whose message is {@code "CODE: sentence"}.
+ * Handles requests on the event bus. A refusal is sent as a reply failure. Its failure code is the HTTP status of the
+ * same refusal, and its message is {@code "CODE: sentence"}.
  */
 public final class EventBusApi {
-    /** Request: failover of a shard. */
+    /** Request address: fails a shard over. */
     public static final String FAILOVER = "slotkeeper.failover";
-    /** Request: switchover of a shard. */
+    /** Request address: switches a shard over. */
     public static final String SWITCHOVER = "slotkeeper.switchover";
-    /** Request: a maintenance pause. */
+    /** Request address: starts a maintenance pause. */
     public static final String PAUSE = "slotkeeper.pause";
-    /** Request: the end of a maintenance pause. */
+    /** Request address: ends a maintenance pause. */
     public static final String RESUME = "slotkeeper.resume";
-    /** Request: make a node safe to stop. */
+    /** Request address: drains a node, so that it is safe to stop. */
     public static final String DRAIN = "slotkeeper.drain";
-    /** Request: all operations, or with {@code kind} to begin one, or with {@code action} to steer one. */
+    /** Request address: lists all operations, starts one (with {@code kind}), or controls one (with {@code action}). */
     public static final String OPERATIONS = "slotkeeper.operations";
-    /** Request: watch a running cluster. */
+    /** Request address: observes a running cluster without changing it. */
     public static final String OBSERVE = "slotkeeper.observe";
-    /** Request: take a running cluster over. */
+    /** Request address: adopts a running cluster. */
     public static final String ADOPT = "slotkeeper.adopt";
-    /** Request: hand the cluster back. */
+    /** Request address: releases the cluster from management. */
     public static final String RELEASE = "slotkeeper.release";
-    /** Published by the leader every second while an operation is under way, and once when it has ended: the operation. */
+    /**
+     * Publish address: the leader publishes the running operation every second, and once more when the operation has
+     * ended.
+     */
     public static final String OPERATION_PROGRESS = "slotkeeper.operations.progress";
-    /** Request: the snapshot frame. */
+    /** Request address: returns a snapshot frame of the slot map. */
     public static final String SLOTS_GET = "slotkeeper.slots.get";
 
-    /** All of them that are answered. */
+    /** All request addresses. */
     static final List<String> REQUESTS =
             List.of(FAILOVER, SWITCHOVER, PAUSE, RESUME, DRAIN, OPERATIONS, OBSERVE, ADOPT, RELEASE, SLOTS_GET);
 
@@ -59,7 +62,12 @@ public final class EventBusApi {
     private final OperationPublisher progress;
     private final List<MessageConsumer<?>> consumers = new ArrayList<>();
 
-    /** @param busShared whether all coordinators have one event bus; if not, each tells on its own how operations get on */
+    /**
+     * Creates the API without registering its consumers.
+     *
+     * @param busShared whether all coordinators share one event bus; if not, each coordinator publishes operation
+     *     progress on its own bus
+     */
     public EventBusApi(Vertx vertx, boolean busShared, CoordinatorOperations operations, SlotMapPublisher publisher) {
         this.vertx = vertx;
         this.operations = operations;
@@ -67,16 +75,16 @@ public final class EventBusApi {
         this.progress = new OperationPublisher(vertx, busShared, operations);
     }
 
-    /** Whether a request changes something; by its {@code address} and {@code body}. */
+    /** Returns whether a request changes the cluster, judged by its {@code address} and {@code body}. */
     static boolean changes(JsonObject request) {
         String address = request.getString("address", "");
         Object body = request.getValue("body");
         boolean lists =
-                address.equals(OPERATIONS) && (body == null || (body instanceof JsonObject wish && wish.isEmpty()));
+                address.equals(OPERATIONS) && (body == null || (body instanceof JsonObject json && json.isEmpty()));
         return !lists && !address.equals(SLOTS_GET);
     }
 
-    /** Registers the consumers; completes when every member of the cluster can reach them. */
+    /** Registers the consumers. The future completes when every member of the cluster can reach them. */
     public Future<Void> start() {
         answer(FAILOVER, body -> promote(ElectionKind.FAILOVER, body));
         answer(SWITCHOVER, body -> promote(ElectionKind.SWITCHOVER, body));
@@ -84,9 +92,9 @@ public final class EventBusApi {
         answer(RESUME, body -> maintain(MaintenanceBody.resume(body)));
         answer(DRAIN, body -> maintain(MaintenanceBody.drain(body)));
         answer(OPERATIONS, this::operate);
-        answer(OBSERVE, body -> wish(CustodyWish.OBSERVE, body));
-        answer(ADOPT, body -> wish(CustodyWish.ADOPT, body));
-        answer(RELEASE, body -> wish(CustodyWish.RELEASE, body));
+        answer(OBSERVE, body -> manage(CustodyWish.OBSERVE, body));
+        answer(ADOPT, body -> manage(CustodyWish.ADOPT, body));
+        answer(RELEASE, body -> manage(CustodyWish.RELEASE, body));
         consume(SLOTS_GET, message -> message.reply(publisher.snapshot().toJson()));
         progress.start();
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
@@ -97,7 +105,7 @@ public final class EventBusApi {
         consumers.add(vertx.eventBus().<Object>consumer(address, handler));
     }
 
-    /** Whatever goes wrong with the question or its answer becomes a reply failure. */
+    /** Registers a request handler. Any failure while parsing, executing or encoding becomes a reply failure. */
     private void answer(String address, Function<byte[], Future<JsonNode>> answer) {
         consume(address, message -> Future.succeededFuture()
                 .compose(start -> answer.apply(bytes(message.body())))
@@ -114,8 +122,8 @@ public final class EventBusApi {
         return operations.ask(request).map(MaintenanceEndpoints::reply);
     }
 
-    private Future<JsonNode> wish(CustodyWish wish, byte[] body) {
-        CustodyRequest request = CustodyEndpoints.read(wish, body);
+    private Future<JsonNode> manage(CustodyWish action, byte[] body) {
+        CustodyRequest request = CustodyEndpoints.read(action, body);
         return operations.ask(request).map(result -> CustodyEndpoints.reply(request, result));
     }
 
@@ -142,9 +150,9 @@ public final class EventBusApi {
             message.fail(refused.status(), refused.code() + ": " + refused.getMessage());
             return;
         }
-        LOG.error("request at {} failed", message.address(), cause);
+        LOG.error("Event-bus request to {} failed", message.address(), cause);
         message.fail(
                 ProblemCode.INTERNAL_ERROR.httpStatus(),
-                ProblemCode.INTERNAL_ERROR + ": the coordinator failed to answer; its log says more");
+                ProblemCode.INTERNAL_ERROR + ": the coordinator failed to process the request; see its log for details");
     }
 }

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lets requests pass that carry a token. What a load balancer or a kubelet asks for needs none. */
+/** Checks the token of each request. The health endpoints, which load balancers and kubelets call, need no token. */
 final class HttpAccess {
     private static final Set<String> PUBLIC = Set.of("/health/live", "/health/ready");
 
@@ -34,12 +34,15 @@ final class HttpAccess {
         ctx.next();
     }
 
-    /** Whether whoever asks may change things, too. */
+    /** Returns whether the caller also has admin rights. */
     static boolean mayChange(RoutingContext ctx) {
         return ctx.get(MAY_CHANGE, false);
     }
 
-    /** A page in a browser cannot add a header to a WebSocket: there the token comes as a subprotocol, in URL-safe Base64. */
+    /**
+     * Returns the request's credentials. A browser cannot add headers to a WebSocket request, so the token may also
+     * arrive as a subprotocol, in URL-safe Base64.
+     */
     private static Optional<String> authorization(RoutingContext ctx) {
         return Optional.ofNullable(ctx.request().getHeader(HttpHeaders.AUTHORIZATION))
                 .or(() -> ctx.request().headers().getAll("Sec-WebSocket-Protocol").stream()
@@ -66,13 +69,12 @@ final class HttpAccess {
                 ctx.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
                 throw new ApiException(
                         ProblemCode.TOKEN_REQUIRED,
-                        "this coordinator wants a token that it knows; name a file that holds one by --api-token-file, or"
-                                + " send it as `Authorization: Bearer TOKEN`");
+                        "this coordinator requires a valid API token; pass a file that contains one with --api-token-file, or" + " send it as `Authorization: Bearer TOKEN`");
             }
             case NOT_ENOUGH ->
                 throw new ApiException(
                         ProblemCode.ADMIN_TOKEN_REQUIRED,
-                        "this token allows to read only; changes need one that is marked `admin`");
+                        "this token is read-only; changes require a token that is marked `admin`");
         }
     }
 }

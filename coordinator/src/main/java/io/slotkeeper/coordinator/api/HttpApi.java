@@ -6,7 +6,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The running HTTP interface: REST and the WebSocket stream. Methods may be called from any thread. */
+/** The running HTTP interface, which serves REST and the WebSocket stream. Methods may be called from any thread. */
 public final class HttpApi {
     private final Vertx vertx;
     private final String deployment;
@@ -21,7 +21,8 @@ public final class HttpApi {
     /**
      * Starts listening.
      *
-     * @return fails with an {@link IOException} that names the port and the remedy when it cannot listen there
+     * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
+     *     and the remedy
      */
     public static Future<HttpApi> start(Vertx vertx, ApiServices services, HttpApiOptions options) {
         AtomicInteger port = new AtomicInteger();
@@ -38,14 +39,14 @@ public final class HttpApi {
                 cause));
     }
 
-    /** The port that it listens on. */
+    /** Returns the port that the interface listens on. */
     public int port() {
         return port;
     }
 
     /**
-     * Closes all streams, telling their clients, stops listening, and gives requests that are under way a few seconds for their
-     * answers. A second call does nothing.
+     * Closes all streams with a close frame, stops listening, and gives in-flight requests a few seconds to complete. A
+     * second call does nothing.
      */
     public Future<Void> close() {
         return vertx.deploymentIDs().contains(deployment) ? vertx.undeploy(deployment) : Future.succeededFuture();

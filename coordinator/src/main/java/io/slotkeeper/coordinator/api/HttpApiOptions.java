@@ -3,11 +3,11 @@ package io.slotkeeper.coordinator.api;
 import java.util.Objects;
 
 /**
- * Where and how the HTTP interface listens.
+ * The listener settings of the HTTP interface.
  *
- * @param host address to bind to
- * @param port 0 to 65535; 0 takes any free port
- * @param eventLoops how many event loops share the connections, at least 1
+ * @param host the address to bind to
+ * @param port 0 to 65535; 0 selects any free port
+ * @param eventLoops the number of event loops that share the connections, at least 1
  */
 public record HttpApiOptions(String host, int port, int eventLoops) {
     public HttpApiOptions {

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** All endpoints and the router that leads to them. */
+/** Collects all endpoints and builds the router for them. */
 final class HttpRoutes {
-    /** Largest body of a request. */
+    /** The maximum size of a request body. */
     static final int MAX_BODY_BYTES = 64 * 1024;
 
     private HttpRoutes() {}
@@ -24,7 +24,7 @@ final class HttpRoutes {
     static List<RestOperation> endpoints(ApiServices services, SubscriberGroup group) {
         CoordinatorOperations operations = services.operations();
         return Stream.of(
-                        // Before /v1/slots/{slot}, which would match it too.
+                        // Must precede /v1/slots/{slot}, which would also match /v1/slots/stream.
                         new StreamEndpoint(group).endpoints(),
                         new SlotEndpoints(operations, services.publisher()).endpoints(),
                         new ClusterEndpoints(services).endpoints(),
@@ -67,8 +67,9 @@ final class HttpRoutes {
     }
 
     /**
-     * Of a coordinator that does not serve yet. {@code /health/live?serving} is refused like all else: a rolling restart goes on with the next
-     * coordinator once this one serves.
+     * Builds the router for a coordinator that is not ready yet. Only {@code /health/live} succeeds.
+     * {@code /health/live?serving} is refused like every other path, because a rolling restart uses it to decide when
+     * to continue with the next coordinator.
      */
     static Router waiting(Vertx vertx, Supplier<String> waitingFor) {
         Router router = Router.router(vertx);
@@ -99,14 +100,16 @@ final class HttpRoutes {
         ctx.next();
     }
 
-    /** A web page of somebody else's must not move primaries, nor watch, through the browser of an operator. */
+    /**
+     * Refuses cross-origin requests. A third-party web page must not change or read the cluster through an operator's
+     * browser.
+     */
     private static void refuseOtherOrigins(RoutingContext ctx) {
         String origin = ctx.request().getHeader("Origin");
         if (origin != null && !isSame(origin, ctx.request().getHeader("Host"))) {
             throw new ApiException(
                     ProblemCode.CROSS_ORIGIN,
-                    "the request comes from a page of another origin; call the coordinator from its own pages or"
-                            + " without a browser");
+                    "cross-origin requests are not allowed; use the coordinator's own dashboard, or call the API" + " without a browser");
         }
         ctx.next();
     }

@@ -8,17 +8,20 @@ import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** One event loop's share of the HTTP interface. */
+/** Runs the HTTP interface on one event loop. */
 final class HttpServerVerticle extends VerticleBase {
     /**
-     * Bytes that the kernel may hold for a client that does not read. Without a limit it would grow to megabytes for
-     * each slow reader, out of sight of the bound that the publisher keeps.
+     * The number of bytes that the kernel may buffer for a client that does not read. Without a limit, the buffer would
+     * grow to megabytes per slow reader and bypass the publisher's own limit.
      */
     private static final int SEND_BUFFER_BYTES = 32 * 1024;
 
     private static final int IDLE_SECONDS = 90;
 
-    /** For requests that are under way at the end. One of them may be its cause: that to take this coordinator out of its group. */
+    /**
+     * The time that in-flight requests get to complete at shutdown. One of them may have caused the shutdown: the
+     * request to remove this coordinator from its group.
+     */
     private static final int GRACE_SECONDS = 3;
 
     private final ApiServices services;
@@ -45,7 +48,7 @@ final class HttpServerVerticle extends VerticleBase {
 
     private HttpServerOptions serverOptions() {
         HttpServerOptions http = new HttpServerOptions()
-                // Vert.x gives instances one common free port when it is negative, each its own when it is 0.
+                // With a negative port, all Vert.x instances share one free port. With 0, each instance gets its own.
                 .setPort(options.port() == 0 ? -1 : options.port())
                 .setHost(options.host())
                 .setHttp2ClearTextEnabled(false)

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Reads the JSON object that a request carries; whatever is wrong with it is an {@link ApiException}. Stateless. */
+/** Parses the JSON object in a request body. Invalid input causes an {@link ApiException}. Stateless. */
 final class JsonBody {
     private JsonBody() {}
 
-    /** The bytes of a REST request's body, which may be empty, once its content type is right. */
+    /** Returns the body of a REST request, which may be empty. Checks the content type of a non-empty body. */
     static byte[] bytesOf(RoutingContext ctx) {
         Buffer body = ctx.body().buffer();
         byte[] bytes = body == null ? new byte[0] : body.getBytes();
@@ -38,7 +38,7 @@ final class JsonBody {
         }
     }
 
-    /** The object, which has none but these fields; an empty body is one without fields. */
+    /** Parses an object that may contain only the given fields. An empty body counts as an empty object. */
     static JsonNode read(byte[] body, Set<String> fields) {
         if (body.length > HttpRoutes.MAX_BODY_BYTES) {
             throw new ApiException(
@@ -58,7 +58,7 @@ final class JsonBody {
                     ? ""
                     : " at line " + e.getLocation().getLineNr() + ", column "
                             + e.getLocation().getColumnNr();
-            // The parser's message may end in places of its own, which repeat or hide ours.
+            // Cut off the parser's own location suffix, which would repeat or obscure the location above.
             String why = e.getOriginalMessage().split(" \\(start marker at", 2)[0];
             throw new ApiException(ProblemCode.MALFORMED_JSON, "the body is not JSON" + where + ": " + why);
         } catch (IOException e) {
@@ -89,17 +89,17 @@ final class JsonBody {
         }
         if (!value.isTextual() || value.textValue().isEmpty()) {
             throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "field " + field + " is not a text; write it in quotes");
+                    ProblemCode.INVALID_REQUEST, "field " + field + " must be a non-empty string; write it in quotes");
         }
         return Optional.of(value.textValue());
     }
 
-    /** A field in milliseconds; its range is the caller's to check. */
+    /** Returns a field in milliseconds, or the default. The caller must check the range. */
     static long millis(JsonNode json, String field, long otherwise, String range) {
         return number(json, field, range + " milliseconds").orElse(otherwise);
     }
 
-    /** A whole number, if it is given; {@code rule} says what it must be. */
+    /** Returns an integer field, if present. {@code rule} describes the valid values for the error message. */
     static OptionalLong number(JsonNode json, String field, String rule) {
         JsonNode value = json.path(field);
         if (value.isMissingNode() || value.isNull()) {
@@ -112,7 +112,7 @@ final class JsonBody {
         return OptionalLong.of(value.longValue());
     }
 
-    /** A field that is true or false, and false when it is missing. */
+    /** Returns a boolean field, or false if the field is missing. */
     static boolean flag(JsonNode json, String field) {
         JsonNode value = json.path(field);
         if (value.isMissingNode() || value.isNull()) {

@@ -6,7 +6,7 @@ import io.slotkeeper.core.request.MaintenanceRequest;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads what a client sends to ask for a pause, its end, a drain, or new owners of a lost shard's slots. Stateless and safe for any thread. */
+/** Parses the bodies of pause, resume, drain and reassign requests. Stateless and thread-safe. */
 final class MaintenanceBody {
     private static final Set<String> PAUSE_FIELDS = Set.of("shard", "forMillis", "reason");
     private static final Set<String> RESUME_FIELDS = Set.of("shard");
@@ -32,13 +32,13 @@ final class MaintenanceBody {
         return drain(node, JsonBody.read(body, DRAIN_FIELDS));
     }
 
-    /** As an event-bus request, which names the node itself. */
+    /** Parses a drain request from the event bus, where the body names the node. */
     static MaintenanceRequest drain(byte[] body) {
         JsonNode json = JsonBody.read(body, BUS_DRAIN_FIELDS);
         String node = JsonBody.text(json, "node")
                 .orElseThrow(() -> new ApiException(
                         ProblemCode.INVALID_REQUEST,
-                        "field node is missing; name a node id or an agent, e.g. {\"node\":\"a1\"}"));
+                        "field node is missing; specify a node ID or an agent name, e.g. {\"node\":\"a1\"}"));
         return drain(node, json);
     }
 

@@ -5,7 +5,9 @@ import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.Result;
 import java.util.List;
 
-/** {@code POST /v1/pause}, {@code /v1/resume}, {@code /v1/shards/{id}/reassign} and {@code /v1/nodes/{id}/drain}. */
+/**
+ * Serves {@code POST /v1/pause}, {@code /v1/resume}, {@code /v1/shards/{id}/reassign} and {@code /v1/nodes/{id}/drain}.
+ */
 record MaintenanceEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(
@@ -35,7 +37,7 @@ record MaintenanceEndpoints(CoordinatorOperations operations) {
                                 MaintenanceEndpoints::reply)));
     }
 
-    /** What is answered. */
+    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
     static JsonNode reply(MaintenanceResult result) {
         if (result instanceof MaintenanceResult.Done done) {
             return ApiJson.upkept(done);

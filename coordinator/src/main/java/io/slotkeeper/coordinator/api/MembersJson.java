@@ -6,7 +6,7 @@ import io.slotkeeper.coordinator.group.Absence;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.vertx.ext.web.RoutingContext;
 
-/** What a status says of who gives it: the coordinators of the group, and what whoever asks may do. */
+/** Adds the coordinators of the group and the caller's access level to a status response. */
 final class MembersJson {
     private final GroupView group;
     private final String scheme;
@@ -31,7 +31,7 @@ final class MembersJson {
     private static void tell(Absence absence, ObjectNode status) {
         String text = status.path("text").asText();
         if (absence.decisive()) {
-            // The last leader, which this coordinator still names, cannot lead any more.
+            // Without a quorum, the last known leader can no longer be the leader.
             status.put("phase", "degraded").putNull("leader").put("text", absence.text() + " " + text);
         } else {
             status.put("text", text + " " + absence.text());

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads what a client sends to begin or to steer an operation. Stateless and safe for any thread. */
+/** Parses the bodies of requests that start or control an operation. Stateless and thread-safe. */
 final class OperationBody {
     private static final Set<String> START_FIELDS = Set.of(
             "kind",
@@ -43,18 +43,19 @@ final class OperationBody {
     private OperationBody() {}
 
     /**
-     * Reads a REST request to begin an operation.
+     * Parses a REST request that starts an operation.
      *
-     * @throws ApiException if it is not what the interface takes
+     * @throws ApiException if the body is invalid
      */
     static OperationRequest.Start start(byte[] body) {
         return start(JsonBody.read(body, START_FIELDS));
     }
 
     /**
-     * Reads an event-bus request: to begin an operation, or, with an action, to steer one; empty when it has no fields.
+     * Parses an event-bus request. The request controls an operation if it has an {@code action} field, and starts one
+     * otherwise. Returns empty if the body has no fields.
      *
-     * @throws ApiException if it is not what the interface takes
+     * @throws ApiException if the body is invalid
      */
     static Optional<OperationRequest> ofBus(byte[] body) {
         Set<String> all = new TreeSet<>(START_FIELDS);
@@ -113,7 +114,7 @@ final class OperationBody {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,
                     "field " + field + " is " + (given ? "given" : "missing") + ", but kind " + kind.label()
-                            + (wanted ? " needs it" : " has no use for it; leave it out"));
+                            + (wanted ? " needs it" : " does not use it; omit it"));
         }
     }
 
@@ -148,19 +149,19 @@ final class OperationBody {
     }
 
     private static OperationRequest.Steer steer(JsonNode json) {
-        long id = JsonBody.number(json, "id", "the number of an operation")
+        long id = JsonBody.number(json, "id", "the ID of an operation")
                 .orElseThrow(() -> new ApiException(
-                        ProblemCode.INVALID_REQUEST, "field id is missing; name the operation, see its list"));
+                        ProblemCode.INVALID_REQUEST, "field id is missing; specify an ID from the list of operations"));
         Action action = choice(json, "action", Action.values(), a -> a.name().toLowerCase(Locale.ROOT))
                 .orElseThrow(() -> new ApiException(
-                        ProblemCode.INVALID_REQUEST, "field action is missing; say what to do with the operation"));
+                        ProblemCode.INVALID_REQUEST, "field action is missing; specify pause, resume, throttle or abort"));
         return steer(id, action, json);
     }
 
     /**
-     * Reads a REST request to steer an operation.
+     * Parses a REST request that pauses, resumes, throttles or aborts an operation.
      *
-     * @throws ApiException if it is not what the interface takes
+     * @throws ApiException if the body is invalid
      */
     static OperationRequest.Steer steer(long id, Action action, byte[] body) {
         return steer(id, action, JsonBody.read(body, action == Action.THROTTLE ? THROTTLE_FIELDS : Set.of()));
@@ -171,7 +172,7 @@ final class OperationBody {
         if (keys.isPresent() != (action == Action.THROTTLE)) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,
-                    "field keysPerSecond goes with the action throttle, and with no other; it is "
+                    "field keysPerSecond is required for the action throttle and not allowed for other actions; it is "
                             + (keys.isPresent() ? "given" : "missing"));
         }
         try {

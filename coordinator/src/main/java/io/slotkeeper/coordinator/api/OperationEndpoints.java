@@ -7,7 +7,7 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** {@code /v1/operations}. */
+/** Serves {@code /v1/operations}, which lists, starts and controls operations. */
 record OperationEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(
@@ -64,7 +64,7 @@ record OperationEndpoints(CoordinatorOperations operations) {
         if (!given.matches("[0-9]{1,18}")) {
             throw new ApiException(
                     RefusalCode.UNKNOWN_OPERATION,
-                    "'" + given + "' is not the number of an operation; see /v1/operations");
+                    "'" + given + "' is not an operation ID; see /v1/operations");
         }
         return Long.parseLong(given);
     }

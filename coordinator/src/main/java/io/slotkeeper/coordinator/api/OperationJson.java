@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The JSON documents about operations. Stateless and safe for any thread. */
+/** Builds the JSON documents that describe operations. Stateless and thread-safe. */
 final class OperationJson {
     private OperationJson() {}
 
@@ -36,10 +36,10 @@ final class OperationJson {
     }
 
     /**
-     * One operation.
+     * Describes one operation.
      *
-     * @param all where it queues, if it does
-     * @param live how the one that is under way gets on, if one is
+     * @param all all operations, used to explain what a queued operation is waiting for
+     * @param live the progress of the running operation, if there is one
      */
     static ObjectNode operation(Operations all, Operation operation, Optional<LiveProgress> live) {
         Optional<LiveProgress> its = live.filter(l -> l.operation() == operation.id());
@@ -66,7 +66,7 @@ final class OperationJson {
                 .filter(MoveWindow::isOpen)
                 .mapToInt(w -> w.move().slots().size())
                 .sum();
-        // What was planned anew lacks what had moved before.
+        // After replanning, the plan no longer includes the slots that have already been migrated.
         int known = journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.slotsWaiting();
         json.putObject("progress")
                 .put("slots", Math.max(operation.plan().slots().size(), known))
@@ -137,7 +137,7 @@ final class OperationJson {
                         FrameEncoder.slots(weight.map(ScanFigures::bigSlots).orElse(SlotSet.empty())));
     }
 
-    /** The nodes that a shard is formed of, that join one, or that leave. */
+    /** Lists the nodes that form a new shard, join a shard, or leave. */
     private static ArrayNode nodes(OperationPlan plan) {
         ArrayNode array = ApiJson.object().putArray("nodes");
         Stream.concat(plan.added().stream().flatMap(Shard::nodes), plan.nodes().stream())
@@ -161,7 +161,7 @@ final class OperationJson {
         return array;
     }
 
-    /** What is answered to a request. */
+    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
     static JsonNode reply(Operations all, OperationResult result) {
         if (result instanceof OperationResult.Accepted accepted) {
             return operation(all, accepted.operation(), Optional.empty());

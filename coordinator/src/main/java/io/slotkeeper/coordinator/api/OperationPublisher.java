@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells subscribers on the event bus how operations get on, while this coordinator leads or has a bus of its own: every second while one is under
- * way, and once more when one has ended. Publishes on one context only, so that nothing can follow the end.
+ * Publishes the progress of operations on the event bus: every second while an operation is running, and once more when
+ * it has ended. Publishes only if this coordinator is the leader or has its own event bus. All messages are sent from
+ * one context, so that no progress message can follow the final one.
  */
 final class OperationPublisher {
     private static final long EVERY_MILLIS = 1000;
@@ -38,11 +39,11 @@ final class OperationPublisher {
         if (current().isEmpty() || (busShared && !operations.leader().equals(Optional.of(operations.id())))) {
             return;
         }
-        // It may have ended while its progress was asked for.
+        // The operation may end while its progress is being fetched.
         operations
                 .liveProgress()
                 .onSuccess(live -> current().ifPresent(operation -> publish(operation, live)))
-                .onFailure(e -> LOG.debug("no progress can be told", e));
+                .onFailure(e -> LOG.debug("Cannot fetch the progress of the running operation", e));
     }
 
     private Optional<Operation> current() {

@@ -3,12 +3,12 @@ package io.slotkeeper.coordinator.api;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Decodes a part of a URL to bytes: keys need not be text in any encoding. */
+/** Decodes part of a URL to raw bytes, because Redis keys need not be valid text in any encoding. */
 final class PercentEncoding {
     private PercentEncoding() {}
 
     /**
-     * The bytes that a part of a path stands for. A plus sign stands for itself.
+     * Decodes a path segment. A plus sign is not converted to a space.
      *
      * @throws ApiException if a percent sign is not followed by two hexadecimal digits
      */

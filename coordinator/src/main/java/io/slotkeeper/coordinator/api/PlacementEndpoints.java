@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code GET /v1/placement}: what the loss of a zone or of a host would do. */
+/** Serves {@code GET /v1/placement}, which reports how the loss of each zone or host would affect the shards. */
 record PlacementEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(RestOperation.get("/v1/placement", this::placement));

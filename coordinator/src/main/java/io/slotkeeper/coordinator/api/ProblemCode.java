@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.api;
 
 /**
- * Why a request was refused before it reached the coordinator's logic. The names are stable; together with {@link
- * io.slotkeeper.core.control.RefusalCode} they are all codes of the REST and event-bus interfaces.
+ * The reasons for refusing a request before it reaches the control loop. The names are stable. Together with
+ * {@link io.slotkeeper.core.request.RefusalCode}, they are all the error codes of the REST and event-bus interfaces.
  */
 public enum ProblemCode {
     INVALID_PARAMETER(400),
@@ -30,7 +30,7 @@ public enum ProblemCode {
         this.httpStatus = httpStatus;
     }
 
-    /** The status of the REST problem document. */
+    /** Returns the HTTP status of the problem document. */
     public int httpStatus() {
         return httpStatus;
     }

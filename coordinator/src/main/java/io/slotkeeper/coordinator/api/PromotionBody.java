@@ -5,7 +5,7 @@ import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import java.util.Set;
 
-/** Reads what a client sends to ask for a failover or switchover. Stateless and safe for any thread. */
+/** Parses the bodies of failover and switchover requests. Stateless and thread-safe. */
 final class PromotionBody {
     private static final Set<String> REST_FIELDS = Set.of("to", "timeoutMillis", "dryRun");
     private static final Set<String> BUS_FIELDS = Set.of("shard", "to", "timeoutMillis", "dryRun");
@@ -13,18 +13,18 @@ final class PromotionBody {
     private PromotionBody() {}
 
     /**
-     * Reads the body of a REST request, which may be empty.
+     * Parses the body of a REST request, which may be empty.
      *
-     * @throws ApiException if it is not what the interface takes
+     * @throws ApiException if the body is invalid
      */
     static PromotionRequest ofRest(ElectionKind kind, String shard, byte[] body) {
         return request(kind, shard, JsonBody.read(body, REST_FIELDS));
     }
 
     /**
-     * Reads an event-bus request.
+     * Parses an event-bus request.
      *
-     * @throws ApiException if it is not what the interface takes
+     * @throws ApiException if the body is invalid
      */
     static PromotionRequest ofBus(ElectionKind kind, byte[] body) {
         JsonNode json = JsonBody.read(body, BUS_FIELDS);
@@ -44,7 +44,7 @@ final class PromotionBody {
         }
     }
 
-    /** How long writes may stay paused. */
+    /** Returns the maximum time that writes may stay paused, in milliseconds. */
     static long timeout(JsonNode json) {
         return JsonBody.millis(json, "timeoutMillis", PromotionRequest.DEFAULT_TIMEOUT_MILLIS, "100 to 60000");
     }

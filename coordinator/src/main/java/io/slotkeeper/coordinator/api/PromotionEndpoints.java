@@ -9,7 +9,7 @@ import io.slotkeeper.core.request.Result.Refused;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** {@code POST …/failover} and {@code …/switchover}. */
+/** Serves {@code POST /v1/shards/{id}/failover} and {@code /v1/shards/{id}/switchover}. */
 record PromotionEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(
@@ -27,7 +27,7 @@ record PromotionEndpoints(CoordinatorOperations operations) {
                 answer -> answer);
     }
 
-    /** What is answered to a promotion. */
+    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
     static JsonNode reply(PromotionResult result) {
         if (result instanceof Promoted promoted) {
             return ApiJson.promoted(promoted);

@@ -4,14 +4,14 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Reads parameters from the query of a request. */
+/** Parses the query parameters of a request. */
 final class QueryParameter {
     private QueryParameter() {}
 
     /**
-     * A number, when it is given.
+     * Returns an integer parameter, if present.
      *
-     * @throws ApiException if it is given twice, is not a decimal number, or is out of range
+     * @throws ApiException if the parameter is repeated, is not a decimal number, or is out of range
      */
     static OptionalLong number(RoutingContext ctx, String name, long least, long most) {
         List<String> given = ctx.queryParam(name);

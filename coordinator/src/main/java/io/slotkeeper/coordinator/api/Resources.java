@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Files that are served as they were built. */
+/** Loads static files that are served unchanged. */
 final class Resources {
     private Resources() {}
 
-    /** Reads one from the class path. Blocks for a moment. */
+    /** Reads a file from the class path. Blocks briefly. */
     static Buffer read(String path) {
         try (InputStream in = Resources.class.getResourceAsStream(path)) {
             if (in == null) {

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes replies: JSON documents, and RFC 9457 problem documents for whatever was refused or went wrong. */
+/** Writes HTTP responses: JSON documents on success, and RFC 9457 problem documents for refusals and failures. */
 final class Responses {
     static final String JSON = "application/json";
     static final String PROBLEM = "application/problem+json";
@@ -28,7 +28,7 @@ final class Responses {
         send(ctx, 200, JSON, bytes(body));
     }
 
-    /** Answers with what becomes of a future, or with a problem when it fails. */
+    /** Responds with the result of a future, or with a problem document if the future fails. */
     static <T> void json(RoutingContext ctx, Future<T> future, Function<T, JsonNode> body) {
         future.map(body).onSuccess(json -> json(ctx, json)).onFailure(ctx::fail);
     }
@@ -46,7 +46,7 @@ final class Responses {
         return Buffer.buffer(JsonText.write(json));
     }
 
-    /** Headers that every reply carries. */
+    /** Adds the security headers that every response carries. */
     static void secure(RoutingContext ctx) {
         HttpServerResponse response = ctx.response();
         response.putHeader("X-Content-Type-Options", "nosniff")
@@ -57,7 +57,7 @@ final class Responses {
         ctx.next();
     }
 
-    /** Answers a failed request. What went wrong inside is logged, never sent. */
+    /** Responds to a failed request. Details of internal errors are logged and never sent to the client. */
     static void failed(RoutingContext ctx) {
         ApiException problem = problemOf(ctx);
         if (problem.status() == ProblemCode.INTERNAL_ERROR.httpStatus()) {
@@ -78,21 +78,18 @@ final class Responses {
             case 405 ->
                 new ApiException(
                         ProblemCode.METHOD_NOT_ALLOWED,
-                        ctx.request().method() + " does not go with "
-                                + ctx.request().path() + "; use "
-                                + Optional.ofNullable(ctx.response().headers().get(HttpHeaders.ALLOW))
-                                        .orElse("another"));
+                        ctx.request().method() + " is not allowed for " + ctx.request().path() + "; use " + Optional.ofNullable(ctx.response().headers().get(HttpHeaders.ALLOW)) .orElse("another method"));
             case 413 ->
                 new ApiException(
                         ProblemCode.BODY_TOO_LARGE,
                         "the body is larger than " + HttpRoutes.MAX_BODY_BYTES
-                                + " bytes; requests here are a few fields");
+                                + " bytes; requests to this API have only a few fields");
             case 400 ->
                 new ApiException(
                         ProblemCode.MALFORMED_URL,
-                        "the path or query is not well encoded; write other bytes as percent escapes");
+                        "the path or query is not correctly URL-encoded; write special bytes as percent escapes");
             default ->
-                new ApiException(ProblemCode.INTERNAL_ERROR, "the coordinator failed to answer; its log says more");
+                new ApiException(ProblemCode.INTERNAL_ERROR, "the coordinator failed to process the request; see its log for details");
         };
     }
 

@@ -5,11 +5,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * One operation of the REST interface. The OpenAPI document has exactly these; a test compares them.
+ * One operation of the REST API. A test checks that the OpenAPI document lists exactly these operations.
  *
  * @param method GET, POST or DELETE
- * @param path with parameters as {@code {name}}
- * @param handler answers it, on an event loop
+ * @param path the path, with parameters written as {@code {name}}
+ * @param handler handles the request on an event loop
  */
 record RestOperation(HttpMethod method, String path, Handler<RoutingContext> handler) {
     static RestOperation get(String path, Handler<RoutingContext> handler) {
@@ -24,7 +24,7 @@ record RestOperation(HttpMethod method, String path, Handler<RoutingContext> han
         return new RestOperation(HttpMethod.DELETE, path, handler);
     }
 
-    /** The path as the router wants it: parameters as {@code :name}. */
+    /** Returns the path in the syntax of the Vert.x router, with parameters written as {@code :name}. */
     String routerPath() {
         return path.replaceAll("\\{(\\w+)}", ":$1");
     }

@@ -10,7 +10,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.List;
 
-/** Health, metrics and self-description. */
+/** Serves the health checks, the metrics, the state backup and the API description. */
 final class ServiceEndpoints {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
     private static final String INDEX = """
@@ -20,9 +20,9 @@ final class ServiceEndpoints {
             /v1/slots         the slot map; /v1/slots/stream streams its changes (WebSocket)
             /v1/shards        shards; POST /v1/shards/{id}/switchover and /failover
             /v1/nodes         nodes and their agents
-            /v1/history       what happened, and why
+            /v1/history       history events with their reasons
             /health/live      /health/ready      /metrics
-            /openapi.yaml     all of this, precisely
+            /openapi.yaml     the complete API specification
             """;
 
     private final CoordinatorOperations operations;
@@ -45,18 +45,21 @@ final class ServiceEndpoints {
                 RestOperation.get("/metrics", this::metrics));
     }
 
-    /** As text, so that it passes through whatever files are sent by. */
+    /**
+     * Returns a backup of the coordinator state. The backup is Base64 text, so that it survives any kind of file
+     * transfer.
+     */
     private void backup(RoutingContext ctx) {
         if (!HttpAccess.mayChange(ctx)) {
             throw new ApiException(
                     ProblemCode.ADMIN_TOKEN_REQUIRED,
-                    "a backup holds the hashes of declared passwords, so it needs a token that is marked `admin`");
+                    "a backup contains the password hashes of managed users, so it requires a token that is marked `admin`");
         }
         ClusterState state = operations.state();
         if (!state.initialized()) {
             throw new ApiException(
                     ProblemCode.NOT_READY,
-                    "this coordinator has heard of no leader yet, so there is nothing to back up");
+                    "this coordinator has not received any state from a leader yet, so there is nothing to back up");
         }
         Responses.json(
                 ctx,

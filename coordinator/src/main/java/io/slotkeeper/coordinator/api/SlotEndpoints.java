@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code /v1/slots} and {@code /v1/keys}: where things are. */
+/** Serves {@code /v1/slots} and {@code /v1/keys}, which locate slots and keys. */
 record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publisher) {
     private static final String KEYS = "/v1/keys/";
 
@@ -31,7 +31,8 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
     }
 
     private void slots(RoutingContext ctx) {
-        // From the publisher, not from the state: a client goes on from here with the stream, which may not be behind.
+        // Read from the publisher, not from the state: a client resumes the stream at this version, so the stream must
+        // not be behind it.
         MapFrame snapshot = publisher.snapshot();
         String tag = "\"" + snapshot.version() + "\"";
         ctx.response().putHeader(HttpHeaders.ETAG, tag).putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
@@ -42,7 +43,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         }
     }
 
-    /** The weak comparison of RFC 9110, section 13.1.2. */
+    /** Compares entity tags with the weak comparison of RFC 9110, section 13.1.2. */
     private static boolean matches(String ifNoneMatch, String tag) {
         return ifNoneMatch != null
                 && Arrays.stream(ifNoneMatch.split(","))
@@ -54,7 +55,10 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         Responses.json(ctx, located(slotOf(ctx)));
     }
 
-    /** Counted and weighed by a replica, if there is one, so that clients do not wait for it. */
+    /**
+     * Returns the number and size of the keys in a slot. A replica does the scan if there is one, so that clients of
+     * the primary are not delayed.
+     */
     private void content(RoutingContext ctx) {
         int slot = slotOf(ctx);
         String shard = owner(slot, operations.state().map()).id();
@@ -100,7 +104,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         return map.ownerOf(slot)
                 .orElseThrow(() -> new ApiException(
                         ProblemCode.SLOT_NOT_ASSIGNED,
-                        "slot " + slot + " has no shard at version " + map.version()
+                        "slot " + slot + " is not assigned to a shard at version " + map.version()
                                 + "; wait until the cluster is formed, see /v1/status"));
     }
 }

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /v1/slots/stream}: turns a request into a WebSocket and hands it to the publisher. */
+/** Serves {@code /v1/slots/stream}: upgrades the request to a WebSocket and passes it to the publisher. */
 record StreamEndpoint(SubscriberGroup group) {
-    /** The only subprotocol. A client that offers none gets the same frames. */
+    /** The only supported subprotocol. A client that offers no subprotocol gets the same frames. */
     static final String SUBPROTOCOL = "slotkeeper.v1.json";
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamEndpoint.class);
@@ -28,14 +28,14 @@ record StreamEndpoint(SubscriberGroup group) {
             ctx.response().putHeader(HttpHeaders.UPGRADE, "websocket");
             throw new ApiException(
                     ProblemCode.UPGRADE_REQUIRED,
-                    "this is a WebSocket; connect with ws://, or read the map once at /v1/slots");
+                    "this endpoint is a WebSocket; connect with ws://, or read the map once at /v1/slots");
         }
         checkSubprotocol(request.headers().getAll("Sec-WebSocket-Protocol"));
-        // Who has no map yet is better off with an old one.
+        // Refuse only clients that resume. For a client without a map, a stale map is better than none.
         if (since.isPresent() && !group.inTouch()) {
             throw new ApiException(
                     ProblemCode.NOT_READY,
-                    "this coordinator has no leader, and would tell of no change; ask another one");
+                    "this coordinator has no leader and cannot stream changes; connect to another coordinator");
         }
         request.toWebSocket()
                 .onSuccess(socket -> group.add(socket, since))

@@ -16,7 +16,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens the public event-bus addresses, and no others, to programs in any language. */
+/**
+ * Exposes the public event-bus addresses over TCP, so that programs in any language can use them. Internal addresses
+ * are not exposed.
+ */
 public final class TcpBridge {
     private static final List<String> PUBLISHED = List.of(SlotMapPublisher.ADDRESS, EventBusApi.OPERATION_PROGRESS);
 
@@ -29,10 +32,11 @@ public final class TcpBridge {
     /**
      * Starts listening.
      *
-     * @param host address to bind to
+     * @param host the address to bind to
      * @param port 1 to 65535
-     * @param access who may use it: frames then carry the header {@code authorization}
-     * @return fails with an {@link IOException} that names the port and the remedy when it cannot listen there
+     * @param access authentication and TLS settings; frames carry their token in the header {@code authorization}
+     * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
+     *     and the remedy
      */
     public static Future<TcpBridge> start(Vertx vertx, String host, int port, Access access) {
         BridgeOptions permitted = new BridgeOptions();
@@ -56,7 +60,7 @@ public final class TcpBridge {
                 JsonObject frame = event.getRawMessage();
                 Optional<JsonObject> headers = Optional.ofNullable(frame.getJsonObject("headers"));
                 Optional<String> authorization = headers.map(all -> all.getString("authorization"));
-                // The rest of the frame goes over the event bus.
+                // Remove the token, because the rest of the frame is sent over the event bus.
                 headers.ifPresent(all -> all.remove("authorization"));
                 Role needed =
                         event.type() != BridgeEventType.REGISTER && EventBusApi.changes(frame) ? Role.ADMIN : Role.READ;

@@ -6,7 +6,7 @@ import io.slotkeeper.coordinator.load.LastHour;
 import io.slotkeeper.coordinator.load.LastHour.Figure;
 import java.util.Locale;
 
-/** The JSON document about the last hour. Stateless and safe for any thread. */
+/** Builds the JSON document with the metrics of the last hour. Stateless and thread-safe. */
 final class TrendJson {
     private TrendJson() {}
 
@@ -29,7 +29,7 @@ final class TrendJson {
         return json;
     }
 
-    /** As names are written in JSON: {@code LAG_BYTES} is {@code lagBytes}. */
+    /** Returns the JSON name of a metric: {@code LAG_BYTES} becomes {@code lagBytes}. */
     private static String name(Figure figure) {
         StringBuilder name = new StringBuilder();
         for (String word : figure.name().toLowerCase(Locale.ROOT).split("_", -1)) {

@@ -14,8 +14,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Answers at the port of REST while a coordinator waits for the others of its group: that its process works, and to all else what it waits
- * for. Closed before {@link HttpApi} listens there. Methods may be called from any thread.
+ * A temporary HTTP server on the REST port, used while a coordinator waits for the rest of its group. The server passes
+ * the liveness check, and answers every other request with the reason for waiting. It is closed before {@link HttpApi}
+ * binds the port. Methods may be called from any thread.
  */
 public final class WaitingApi {
     private static final long POLL_MILLIS = 10;
@@ -35,8 +36,9 @@ public final class WaitingApi {
     /**
      * Starts listening.
      *
-     * @param waitingFor a sentence, asked for with every request
-     * @return fails with an {@link IOException} that names the port and the remedy when it cannot listen there
+     * @param waitingFor supplies the reason for waiting; called for every request
+     * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
+     *     and the remedy
      */
     public static Future<WaitingApi> start(
             Vertx vertx, Access access, String host, int port, Supplier<String> waitingFor) {
@@ -52,7 +54,7 @@ public final class WaitingApi {
     /**
      * Stops listening. A second call does nothing.
      *
-     * @return completes when another server can listen at the port
+     * @return a future that completes when another server can bind the port
      */
     public Future<Void> close() {
         Promise<Void> promise = Promise.promise();
@@ -63,8 +65,8 @@ public final class WaitingApi {
     }
 
     /**
-     * The JVM frees the port only when an event loop has next asked for news of its sockets, which may be after the server calls itself
-     * closed. If it takes too long, whoever listens next says what is wrong.
+     * Waits until the port is free. The JVM releases the port only at the event loop's next select, which can be after
+     * the server has reported itself closed. If the wait times out, the next server reports the bind error.
      */
     private Future<Void> freed(int polls) {
         if (polls == 0 || isFree()) {
@@ -79,7 +81,7 @@ public final class WaitingApi {
             socket.bind(address);
             return true;
         } catch (IOException e) {
-            // The refusal is the answer.
+            // A bind failure means that the port is still in use.
             return false;
         }
     }

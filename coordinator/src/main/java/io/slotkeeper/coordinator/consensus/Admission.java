@@ -4,57 +4,61 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether this coordinator may take part in its group, before its log is opened. A group must never count the vote of
- * a coordinator that has forgotten what it voted for.
+ * Decides, before the Raft log is opened, whether this coordinator may participate in its group. A group must never
+ * count the vote of a coordinator that has lost the record of its earlier votes.
  */
 @FunctionalInterface
 public interface Admission {
     /**
-     * Blocks until this coordinator may take part.
+     * Blocks until this coordinator may participate.
      *
-     * @throws IllegalStateException with reason and remedy when it must not
+     * @throws IllegalStateException if it must not participate; the message gives the reason and the remedy
      */
     void admit(Candidate candidate);
 
-    /** What a data directory says of its coordinator. */
+    /** The state of a coordinator according to its data directory. */
     enum Standing {
-        /** Nothing: it is new, or its content is lost. */
+        /** The directory is empty: the coordinator is new, or its data was lost. */
         EMPTY,
-        /** It belongs to a group that is being formed, and has not voted yet. */
+        /** The coordinator belongs to a group that is being formed, and has not voted yet. */
         READY,
-        /** It is new, has moved, or stands in for one whose disk was lost, and has no vote yet. */
+        /**
+         * The coordinator is not a voter yet. It is new, has changed its address, or replaces a coordinator whose disk
+         * was lost.
+         */
         REPLACING,
-        /** It has taken part. */
+        /** The coordinator has participated in its group. */
         MEMBER
     }
 
-    /** The data directory in question. */
+    /** The data directory of the coordinator that asks for admission. */
     interface Candidate {
         Standing standing();
 
-        /** Name of the group it belongs to, if any. */
+        /** Returns the name of the group that the directory belongs to, if any. */
         Optional<String> group();
 
-        /** Who votes in that group, as far as the directory knows. */
+        /** Returns the voters of that group, as last recorded in the directory. */
         List<Voter> voters();
 
         /**
-         * Makes the directory one of a group; on disk when this returns.
+         * Assigns the directory to a group. The change is on disk when this method returns.
          *
          * @param standing {@link Standing#READY} or {@link Standing#REPLACING}
          */
         void enter(String group, Standing standing);
 
-        /** Another coordinator says that it is there; that counts more than the address that this one was started with. */
+        /**
+         * Records the address that another coordinator reports for itself. This address overrides the one in
+         * {@code --peers}.
+         */
         void locate(String id, String address);
 
-        /**
-         * Makes the directory one of a coordinator that is to be included in a group under this name, and deletes the log that it may hold.
-         */
+        /** Prepares the directory for joining a group under the given voter name. Deletes any existing log. */
         void join(String group, String name);
     }
 
-    /** For a group of one: there is nobody to ask. */
+    /** Returns the admission for a single coordinator, which has no peers to query. */
     static Admission alone(String group) {
         return candidate -> {
             if (candidate.standing() == Standing.EMPTY) {

@@ -10,141 +10,155 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The replicated log of slot map records. A record counts once it is committed by a majority; every coordinator then
- * applies it, in the same order.
+ * The replicated log of slot map records. A record takes effect once a quorum has committed it. Every coordinator then
+ * applies the records in the same order.
  *
- * <p>Methods return at once and may be called from any thread.
+ * <p>Methods may be called from any thread, and return immediately unless stated otherwise.
  */
 public interface ConsensusLog {
     /**
-     * Asks for a record to be committed and applied.
+     * Proposes a record to be committed and applied.
      *
-     * @return completes with what applying did, after the listener has heard of it. Fails with
-     *     {@link NotLeaderException} when it certainly was not committed and this coordinator cannot commit, or with
-     *     {@link UncertainProposalException} when it may or may not be committed: read the state before repeating
+     * @return a stage that completes with the outcome, after the listener has been notified. Fails with
+     *     {@link NotLeaderException} if the record was definitely not committed because this coordinator cannot commit.
+     *     Fails with {@link UncertainProposalException} if the record may or may not be committed; read the state
+     *     before retrying
      */
     CompletionStage<ApplyOutcome> propose(SlotMapRecord record);
 
-    /** The state after the last applied record. */
+    /** Returns the state after the last applied record. */
     ClusterState state();
 
-    /** Whether this coordinator leads and has applied all that its predecessors committed. */
+    /** Returns whether this coordinator is the leader and has applied everything that earlier leaders committed. */
     boolean isLeader();
 
     /**
-     * The newest Raft term that this coordinator knows. From then on it votes in no older one, so a majority that knows no
-     * newer term than a leader's has elected nobody after it.
+     * Returns the highest Raft term that this coordinator knows. The coordinator never votes in a lower term
+     * afterwards. So if a quorum knows no higher term than a leader's, no later leader has been elected.
      */
     long term();
 
-    /** Id of the coordinator that was last known to lead. */
+    /** Returns the ID of the last known leader. */
     Optional<String> leader();
 
     /**
-     * Whether {@link #state()} holds everything that the leader had committed when this coordinator first heard of it after its
-     * start. False while there was no leader.
+     * Returns whether {@link #state()} contains everything that the leader had committed at its first contact after
+     * this coordinator started. Returns false until a leader is known.
      */
     boolean caughtUp();
 
-    /** Name of the group that the log belongs to. */
+    /** Returns the name of the group that the log belongs to. */
     String group();
 
-    /** Who votes, by the newest entry of the log that says so. */
+    /** Returns the voters according to the newest configuration entry in the log. */
     List<Voter> voters();
 
-    /** Whether this coordinator leads and the other one has answered it within the last second. */
+    /** Returns whether this coordinator is the leader and the given follower has responded within the last second. */
     boolean hears(String id);
 
     /**
-     * Takes a coordinator's vote away; nothing happens when it has none. On the leader only. Blocks until it is committed.
+     * Removes a coordinator from the voters, or does nothing if it is not a voter. Call only on the leader. Blocks
+     * until the change is committed.
      *
-     * @throws IllegalStateException with the reason when it cannot be done now; repeating it is safe
+     * @throws IllegalStateException if the change is not possible now; retrying is safe
      */
     void expel(String id);
 
     /**
-     * Gives a coordinator a vote, once it holds the whole log, in the place of the one that it may have under another name; nothing
-     * happens when it has just this one. As {@link #expel}.
+     * Adds a coordinator to the voters once it has replicated the whole log. Replaces an entry of the same coordinator
+     * under another name, and does nothing if exactly this voter exists. Otherwise behaves like {@link #expel}.
      */
     void include(Voter voter);
 
-    /** Whether this coordinator has an empty log and no vote yet: it is new, has moved, or stands in for one whose disk was lost. */
+    /**
+     * Returns whether this coordinator started with an empty log and is not a voter yet. Such a coordinator is new, has
+     * changed its address, or replaces a coordinator whose disk was lost.
+     */
     boolean replacing();
 
-    /** This coordinator has a vote now. */
+    /** Records that this coordinator has become a voter. */
     void replaced();
 
-    /** This coordinator was taken out of the group for good: its directory says so from now on. */
+    /** Records in the data directory that this coordinator has been permanently removed from the group. */
     void dismissed();
 
-    /** By which name the group knows this coordinator, or will know it, and where it is. */
+    /** Returns the address of this coordinator, and the name under which the group knows it or will know it. */
     Voter self();
 
     /**
-     * Hands the leadership to another coordinator, as far as this one leads and another can take it; call it before a
-     * planned {@link #close()}. Blocks until the other leads, three seconds at most: call it off the event loop.
+     * Transfers the leadership, if this coordinator is the leader and another coordinator can take over. Call it before
+     * a planned {@link #close()}. Blocks for up to three seconds until the new leader is elected, so do not call it on
+     * an event loop.
      *
-     * @return the new leader; empty when nothing was handed over
+     * @return the new leader; empty if the leadership was not transferred
      */
     Optional<String> handOver();
 
-    /** As {@link #handOver}, to that coordinator; another one may win the election all the same. */
+    /** Like {@link #handOver}, but prefers the given coordinator. Another coordinator may still win the election. */
     Optional<String> handOverTo(String id);
 
     /**
-     * Completes, with a sentence for the user, when the log cannot be written any more: this coordinator can then neither vote
-     * nor commit, but may still count as the leader. It should be closed, so that the others go on without it.
+     * Returns a stage that completes with a message for the operator when the log can no longer be written. This
+     * coordinator can then neither vote nor commit, but may still be the leader. Close the log, so that the other
+     * coordinators continue without it.
      */
     CompletionStage<String> failed();
 
     /**
-     * Says who should stand for election first when the leader's process is gone: whoever has run for the longest leads
-     * soonest. Without it the first id does.
+     * Sets which coordinator starts an election first when the leader's process is down. The coordinator with the
+     * longest uptime can take over fastest. By default, the coordinator with the lowest ID starts.
      *
-     * @param oldestFirst ids of coordinators, of others too; asked on a thread of the log
+     * @param oldestFirst supplies coordinator IDs, and may include IDs that are not voters; called on a thread of the
+     *     log
      */
     void preferAsLeader(Supplier<List<String>> oldestFirst);
 
     /**
-     * Tells whether this coordinator would hear of what its group decides: at once, and whenever that changes. It would not when it has been
-     * without a leader for some seconds, be it cut off or the group without a majority.
+     * Registers a listener for whether this coordinator is in contact with a leader, and therefore receives new
+     * decisions. The listener is called immediately and on every change. Contact is lost after several seconds without
+     * a leader, either because this coordinator is partitioned or because the group has no quorum.
      *
-     * @param inTouch replaces the one before; called on any thread, must not block
+     * @param inTouch replaces the previous listener; called on any thread, and must not block
      */
     void watchContact(Consumer<Boolean> inTouch);
 
-    /** Whether this coordinator leads and a majority has not answered it for a second. */
+    /** Returns whether this coordinator is the leader and has had no response from a quorum for one second. */
     boolean isIsolated();
 
     /**
-     * Gives up the leadership without asking anybody, and does not ask for it again for a moment. Nothing happens on a
-     * follower. Returns at once.
+     * Steps down without choosing a successor, and briefly refrains from starting an election. Does nothing on a
+     * follower. Returns immediately.
      */
     void resign();
 
     /**
-     * Connects to another coordinator anew, which has just come back; nothing happens when it answers this leader. Whoever could not reach it tries less and less often, up to
-     * two minutes apart, and without a connection there is neither a vote nor a copy of the log. Returns at once.
+     * Reconnects to a coordinator that has just come back, unless that coordinator already responds to this leader.
+     * Without this call, the reconnect backoff grows to two minutes, and neither votes nor log entries are exchanged in
+     * that time. Returns immediately.
      */
     void reconnect(String id);
 
-    /** Stops taking part. Blocks until files are closed: call it off the event loop. */
+    /** Stops participating in the group. Blocks until the files are closed, so do not call it on an event loop. */
     void close();
 
     /**
-     * Hears what the log does. Called in log order from one thread at a time, never the event loop; must not block.
+     * Receives the events of the log. Methods are called in log order, from one thread at a time and never on the event
+     * loop. They must not block.
      */
     interface Listener {
-        /** A record was applied. {@code index} is its place in the log. */
+        /** Called when a record has been applied. {@code index} is its position in the log. */
         void applied(long index, SlotMapRecord record, ApplyOutcome outcome);
 
-        /** The state was replaced by a snapshot of the leader's. */
+        /** Called when a snapshot has replaced the state. */
         void stateReplaced(ClusterState state);
 
-        /** This coordinator leads from now on, and {@link ConsensusLog#state()} holds everything committed before. */
+        /**
+         * Called when this coordinator has become the leader. {@link ConsensusLog#state()} contains everything
+         * committed before.
+         */
         void leadershipGained(long term, ClusterState state);
 
-        /** This coordinator does not lead any more; {@code leader} is the new one when known. */
+        /** Called when this coordinator is no longer the leader. {@code leader} is the new leader, if known. */
         void leadershipLost(Optional<String> leader);
     }
 }

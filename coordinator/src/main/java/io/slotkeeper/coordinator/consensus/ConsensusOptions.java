@@ -12,17 +12,18 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Who takes part in the log and where it is kept.
+ * The members and the storage location of the Raft log.
  *
- * @param id id of this coordinator, a key of {@code peers}
- * @param peers id to {@code host:port} of every coordinator of a new group, this one included; 1, 3 or 5 of them. Who votes in a group that
- *     exists already says its log; only the own address counts then
- * @param dataDir directory of this coordinator alone; created when missing
- * @param identity by which coordinators know each other; absent: whoever reaches the port may take part
+ * @param id the ID of this coordinator, which must be a key of {@code peers}
+ * @param peers {@code host:port} by ID for all 1, 3 or 5 coordinators of a new group, including this coordinator. For
+ *     an existing group, the log defines the voters, and only this coordinator's own address is used
+ * @param dataDir a directory used only by this coordinator; created if missing
+ * @param identity the certificates with which coordinators authenticate each other; if empty, any process that reaches
+ *     the port may participate
  */
 public record ConsensusOptions(
         String id, SortedMap<String, String> peers, Path dataDir, Optional<ClusterIdentity> identity) {
-    /** A member of a group without certificates. */
+    /** Creates the options for a group without certificates. */
     public ConsensusOptions(String id, Map<String, String> peers, Path dataDir) {
         this(id, new TreeMap<>(peers), dataDir, Optional.empty());
     }
@@ -44,19 +45,19 @@ public record ConsensusOptions(
         }
     }
 
-    /** Host this coordinator binds to. */
+    /** Returns the host that this coordinator binds to. */
     String host() {
         String address = peers.get(id);
         return address.substring(0, address.lastIndexOf(':'));
     }
 
-    /** Port this coordinator listens on. */
+    /** Returns the port that this coordinator listens on. */
     int port() {
         String address = peers.get(id);
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
-    /** A group's id, derived from its name. */
+    /** Derives the Raft group ID from the name of a group. */
     UUID groupId(String group) {
         return UUID.nameUUIDFromBytes(("slotkeeper/" + group).getBytes(StandardCharsets.UTF_8));
     }

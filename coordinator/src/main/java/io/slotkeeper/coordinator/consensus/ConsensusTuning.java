@@ -1,12 +1,13 @@
 package io.slotkeeper.coordinator.consensus;
 
 /**
- * What tests change.
+ * Raft parameters that only tests change.
  *
- * @param snapshotEvery entries between two snapshots
- * @param proposeTimeoutMillis after this a proposal's outcome is unknown
- * @param segmentBytes a file of the log is closed at this size; only closed ones are dropped after a snapshot
- * @param silenceMillis how long, at least, a member of a group waits for a silent leader until it stands for election
+ * @param snapshotEvery the number of entries between two snapshots
+ * @param proposeTimeoutMillis the time after which the outcome of a proposal counts as unknown
+ * @param segmentBytes the size at which a log segment is closed; only closed segments are purged after a snapshot
+ * @param silenceMillis the minimum election timeout: how long a follower waits for a silent leader before it starts an
+ *     election
  */
 record ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis, int segmentBytes, long silenceMillis) {
     private static final int SEGMENT_BYTES = 8 << 20;

@@ -19,29 +19,32 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The directory of one coordinator, checked and locked:
+ * The validated and locked data directory of one coordinator. It contains:
  *
  * <pre>
- * lock        held while a coordinator runs
- * manifest    whose it is; written last, so a directory with it was set up completely
- * watermark   highest applied index
+ * lock        locked while a coordinator is running
+ * manifest    the owning coordinator and group; written last, so its presence proves a complete setup
+ * watermark   the highest applied index
  * raft/       Ratis's log segments and snapshots
- * spare*      room for when the disk is full
- * seeds       where the other coordinators were last, for the next start
+ * spare*      space reserved for when the disk is full
+ * seeds       the last known addresses of the other coordinators, for the next start
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String RAFT = "raft";
     private static final long FIRST_TERM = 1;
-    /** What a first start that was cut short may leave behind, and what a file system of its own begins with. */
+    /**
+     * Files that an empty directory may contain: leftovers of an interrupted first start, and the {@code lost+found} of
+     * a dedicated file system.
+     */
     private static final Set<String> SET_UP_FIRST = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
 
     private final Path root;
     private final FileChannel lock;
     private volatile GroupManifest manifest;
     private String address;
-    /** Where others have said that they are, by id. */
+    /** The addresses that other coordinators have reported for themselves, by ID. */
     private final Map<String, String> located = new HashMap<>();
 
     private Watermark watermark;
@@ -55,10 +58,10 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory and checks all that is in it; creates it when there is nothing. Waits, with the lock held, until
-     * the coordinator is admitted.
+     * Opens and validates the directory, or creates it if it does not exist. Holds the lock while it waits for the
+     * coordinator to be admitted.
      *
-     * @throws DataDirectoryException when anything is wrong with it
+     * @throws DataDirectoryException if the directory is damaged or unusable
      */
     static DataDirectory open(ConsensusOptions options, Admission admission) {
         return locked(options.dataDir(), directory -> directory.prepare(options, admission));
@@ -67,26 +70,25 @@ final class DataDirectory implements AutoCloseable {
     /**
      * Locks a directory that no coordinator has used.
      *
-     * @throws DataDirectoryException if there is anything in it
+     * @throws DataDirectoryException if the directory is not empty
      */
     static DataDirectory ofNobody(ConsensusOptions options) {
         return locked(options.dataDir(), directory -> {
             if (Files.exists(directory.root.resolve(GroupManifest.FILE))) {
                 throw DataDirectoryException.unusable(
                         directory.root,
-                        "it holds the log of a coordinator",
-                        "name an empty --data-dir, or move that one away first");
+                        "it already contains a coordinator's Raft log", "choose an empty --data-dir, or move this directory away first");
             }
             directory.requireEmpty();
         });
     }
 
-    /** What has to succeed before a directory is used. */
+    /** A step that must succeed before the directory is used. */
     private interface FirstStep {
         void take(DataDirectory directory) throws IOException;
     }
 
-    /** The lock is given up again when the first step fails. */
+    /** Locks the directory and runs the initializer. Releases the lock if the initializer fails. */
     private static DataDirectory locked(Path root, FirstStep first) {
         DataDirectory directory = new DataDirectory(root, lock(root));
         try {
@@ -101,7 +103,10 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Writes what a follower of a group has that was sent a snapshot and has not voted yet. */
+    /**
+     * Initializes the directory from a state. The result looks like a follower that has installed a snapshot and has
+     * not voted yet.
+     */
     void begin(ConsensusOptions options, String group, ClusterState state) throws IOException {
         Watermark.create(root);
         Path log = storage().resolve(options.groupId(group).toString());
@@ -131,7 +136,7 @@ final class DataDirectory implements AutoCloseable {
         voteFile = VoteFile.withReserve(root, group);
     }
 
-    /** This directory, for the decision whether its coordinator may take part. */
+    /** Presents this directory to the {@link Admission} check. */
     private final class Entrance implements Admission.Candidate {
         private final ConsensusOptions options;
         private Optional<GroupManifest> manifest = Optional.empty();
@@ -208,7 +213,7 @@ final class DataDirectory implements AutoCloseable {
             }
         }
 
-        /** May be repeated after a crash: the manifest says last that it is done. */
+        /** Deletes the log. Safe to repeat after a crash, because the manifest is updated last. */
         private void clear() throws IOException {
             if (Files.exists(storage())) {
                 try (Stream<Path> files = Files.walk(storage())) {
@@ -260,7 +265,7 @@ final class DataDirectory implements AutoCloseable {
                     .toList();
             if (!names.isEmpty()) {
                 throw DataDirectoryException.damaged(
-                        root.resolve(GroupManifest.FILE), "is missing although the directory holds " + names);
+                        root.resolve(GroupManifest.FILE), "is missing although the directory contains " + names);
             }
         }
     }
@@ -289,19 +294,22 @@ final class DataDirectory implements AutoCloseable {
         return watermark;
     }
 
-    /** Name of the group that it belongs to. */
+    /** Returns the name of the group that the directory belongs to. */
     String group() {
         return manifest.group();
     }
 
-    /** Its coordinator, at the address where it is now. */
+    /** Returns this coordinator with its current address. */
     Voter self() {
         return new Voter(manifest.name(), address);
     }
 
     /**
-     * Whom the log connects to before it has read who votes; nobody while its coordinator has no vote. Founders are where they say, or else
-     * where {@code --peers} says: those of a whole group may have been started at other addresses.
+     * Returns the voters that Ratis connects to before it has read the configuration from the log. The list is empty
+     * while this coordinator is not a voter.
+     *
+     * <p>A founding member's address is the one that it reports, or else the one in {@code --peers}. The recorded
+     * addresses may be outdated, because a whole group can be restarted at new addresses.
      */
     List<Voter> startingWith(Map<String, String> peers) {
         if (replacing()) {
@@ -319,17 +327,17 @@ final class DataDirectory implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether its coordinator has yet to be taken into the group. */
+    /** Returns whether this coordinator still has to be added to the group. */
     boolean replacing() {
         return manifest.state() == GroupManifest.State.REPLACING;
     }
 
-    /** Its coordinator has been taken into the group, or out of it. */
+    /** Records that this coordinator has been added to the group or removed from it. */
     synchronized void settle(GroupManifest.State state) {
         replace(manifest.in(state));
     }
 
-    /** The log says who votes. */
+    /** Records the voters from the log in the manifest, if this coordinator is one of them. */
     synchronized void votersChanged(List<Voter> now) {
         boolean votes = now.stream().anyMatch(voter -> voter.name().equals(manifest.name()));
         if (votes && !now.equals(manifest.voters())) {
@@ -346,7 +354,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether nothing was ever written here. */
+    /** Returns whether no log has ever been written to this directory. */
     boolean isNew() {
         return isNew;
     }

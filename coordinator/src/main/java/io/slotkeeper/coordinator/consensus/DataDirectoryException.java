@@ -4,19 +4,18 @@ import io.slotkeeper.core.codec.LaterReleaseException;
 import java.nio.file.Path;
 
 /**
- * The data directory cannot be used as it is. Fatal: starting anyway could forget committed records, so the coordinator
- * does not start, and never starts empty in place of what was there.
+ * Signals that the data directory cannot be used in its current state. The error is fatal, because starting anyway
+ * could lose committed records. The coordinator never falls back to an empty log.
  */
 public final class DataDirectoryException extends RuntimeException {
     private static final String RESTORE =
-            "restore the whole directory from a copy; in a group of 3 or 5 move it away and start once with --replace;"
-                    + " alone, and only if its records may be forgotten, move it away to start a new, empty log";
+            "restore the whole directory from a backup; or, in a group of 3 or 5, move it away and start once with --replace;" + " or, for a single coordinator whose records may be discarded, move it away to start with an empty log";
 
     private DataDirectoryException(String message, Throwable cause) {
         super(message, cause);
     }
 
-    /** Files are missing, truncated or altered. */
+    /** Creates the exception for a file that is missing, truncated or corrupt. */
     static DataDirectoryException damaged(Path file, String problem, Throwable cause) {
         return new DataDirectoryException("refusing to start: " + file + " " + problem + "; " + RESTORE, cause);
     }
@@ -25,12 +24,12 @@ public final class DataDirectoryException extends RuntimeException {
         return damaged(file, problem, null);
     }
 
-    /** The file is sound, and nothing is to be done to it. */
+    /** Creates the exception for a file that a later release wrote. The file is intact and must not be modified. */
     static DataDirectoryException later(Path file, LaterReleaseException problem) {
         return new DataDirectoryException("cannot use " + file + ": " + problem.getMessage(), problem);
     }
 
-    /** The directory is sound but not this coordinator's to use now. */
+    /** Creates the exception for a directory that is intact, but that this coordinator cannot use now. */
     static DataDirectoryException unusable(Path file, String problem, String remedy, Throwable cause) {
         return new DataDirectoryException("cannot use " + file + ": " + problem + "; " + remedy, cause);
     }

@@ -5,13 +5,20 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Notices within a second that a disk is full: the log has its room in advance, and may notice nothing for days. Has a thread of its own. */
+/**
+ * Detects a full disk within one second. The log preallocates its space, so it might not notice a full disk for days.
+ * Runs on a dedicated thread.
+ */
 final class DiskWatch implements AutoCloseable {
     private static final long LOOK_MILLIS = 1000;
 
     private final Thread thread;
 
-    /** @param full told once why nothing more can be written */
+    /**
+     * Creates the watch without starting it.
+     *
+     * @param full called once with the cause when the disk can no longer be written
+     */
     DiskWatch(SpareRoom room, VoteFile vote, Consumer<IOException> full) {
         thread = new Thread(() -> lookUntilFull(room, vote, full), "disk-watch");
         thread.setDaemon(true);
@@ -33,7 +40,7 @@ final class DiskWatch implements AutoCloseable {
                 full.accept(e);
             }
         } catch (InterruptedException e) {
-            // The coordinator ends.
+            // The coordinator is shutting down.
         }
     }
 

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings to the disk what a loss of power would take back. Stateless; methods block. */
+/** Flushes files and directories to disk, so that they survive a power loss. Stateless; methods block. */
 final class Fsync {
     private static final Logger LOG = LoggerFactory.getLogger(Fsync.class);
 
     private Fsync() {}
 
-    /** All files below a directory, and their names. */
+    /** Flushes all files and directory entries below a directory. */
     static void tree(Path root) throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             for (Path path : all.toList()) {
@@ -27,7 +27,9 @@ final class Fsync {
         }
     }
 
-    /** The names in a directory, where the file system can do that: some network file systems refuse. */
+    /**
+     * Flushes the entries of a directory. Failures are ignored, because some network file systems do not support this.
+     */
     static void names(Path directory) {
         try {
             force(directory);

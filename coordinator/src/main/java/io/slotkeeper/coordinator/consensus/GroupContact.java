@@ -5,26 +5,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Whether this coordinator would hear of what its group decides: it is <em>in touch</em> unless it has been without a leader for longer than
- * an election takes. Thread-safe.
+ * Tracks whether this coordinator is in contact with a leader, and therefore receives new decisions. Contact is lost
+ * when there has been no leader for longer than an election takes. Thread-safe.
  */
 final class GroupContact {
-    /** Several election timeouts: subscribers that stay through an election hear of the next failover soonest. */
+    /**
+     * Spans several election timeouts, because subscribers that stay connected through an election learn of the next
+     * failover soonest.
+     */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private Consumer<Boolean> listener = inTouch -> {};
-    /** From the first look that found none, so that a process that was held up has time to find its leader. */
+    /**
+     * The time of the first check that found no leader. Counting from that check gives a process that was paused time
+     * to find its leader again.
+     */
     private OptionalLong leaderlessSince = OptionalLong.empty();
 
     private boolean inTouch = true;
 
-    /** Tells how it is now, and of every change. */
+    /** Sets the listener, and calls it with the current state and on every change. */
     synchronized void tell(Consumer<Boolean> whom) {
         listener = whom;
         whom.accept(inTouch);
     }
 
-    /** Takes in whether there is a leader now, this coordinator or another. */
+    /** Records whether a leader is known now. The leader may be this coordinator. */
     synchronized void look(boolean led, long nanos) {
         if (led) {
             leaderlessSince = OptionalLong.empty();

@@ -14,29 +14,31 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * Whose directory it is. A file of {@code key=value} lines, replaced as a whole.
+ * Identifies the coordinator and group that own a data directory. Stored as a file of {@code key=value} lines, which is
+ * replaced atomically.
  *
- * @param group name of the group; another cluster has another one, and their coordinators never talk to each other
- * @param id of the coordinator
- * @param name by which the log knows it, see {@link Voter}
- * @param peers ids of the group, separated by commas; the first release reads nothing else of it
- * @param voters the group as the log had it last; empty before that, and when an earlier release wrote this
- * @param state what is still to be done
+ * @param group the name of the group; each cluster has a different name, so coordinators of different clusters never
+ *     communicate
+ * @param id the ID of the coordinator
+ * @param name the coordinator's name in the Raft log, see {@link Voter}
+ * @param peers the comma-separated IDs of the group; the first release reads only this field to learn the members
+ * @param voters the last voters seen in the log; empty until then, and if an earlier release wrote the file
+ * @param state the membership state of the coordinator
  */
 record GroupManifest(String group, String id, String name, String peers, List<Voter> voters, State state) {
     static final String FILE = "manifest";
     static final String TEMPORARY = FILE + ".tmp";
     private static final String FORMAT = "1";
 
-    /** What is still to be done with a directory. */
+    /** The membership state that a manifest records. */
     enum State {
-        /** Nothing. */
+        /** No membership change is pending. */
         SETTLED(""),
-        /** Its coordinator has no vote yet. */
+        /** The coordinator is not a voter yet. */
         REPLACING("replacing=true\n"),
-        /** The same, and an earlier log has to be deleted first. */
+        /** The coordinator is not a voter yet, and its old log must be deleted first. */
         CLEARING("replacing=true\nclearing=true\n"),
-        /** Its coordinator was taken out of the group. */
+        /** The coordinator has been removed from the group. */
         DISMISSED("dismissed=true\n");
 
         private final String lines;
@@ -52,17 +54,17 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
                         String key = line.substring(0, line.indexOf('='));
                         return Boolean.parseBoolean(read.getProperty(key));
                     }))
-                    // The last one asks for the most.
+                    // If several states match, the last one is the most specific.
                     .reduce(SETTLED, (less, more) -> more);
         }
     }
 
-    /** Of a founder. */
+    /** Creates the manifest of a founding member. */
     static GroupManifest of(ConsensusOptions options, String group) {
         return of(options, group, options.id(), State.SETTLED);
     }
 
-    /** Of one that is to be included under this name. */
+    /** Creates the manifest of a coordinator that will join the group under the given name. */
     static GroupManifest joining(ConsensusOptions options, String group, String name) {
         return of(options, group, name, State.REPLACING);
     }
@@ -81,7 +83,11 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         return new GroupManifest(group, id, name, ids, List.copyOf(now), state);
     }
 
-    /** @throws DataDirectoryException if it is not what {@link #write} wrote */
+    /**
+     * Reads the manifest of a data directory.
+     *
+     * @throws DataDirectoryException if the file is not in the format of {@link #write}
+     */
     static GroupManifest read(Path root) throws IOException {
         Path file = root.resolve(FILE);
         Properties lines = new Properties();
@@ -94,7 +100,7 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         String id = lines.getProperty("id", "");
         if (!FORMAT.equals(lines.getProperty("format")) || group.isEmpty() || id.isEmpty()) {
             throw DataDirectoryException.damaged(
-                    file, "is no manifest of format " + FORMAT + ": it says " + lines.toString());
+                    file, "is not a manifest of format " + FORMAT + ": it contains " + lines.toString());
         }
         return new GroupManifest(
                 group,
@@ -116,7 +122,7 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         }
     }
 
-    /** On disk when this returns. */
+    /** Writes the manifest. The file is on disk when this method returns. */
     void write(Path root) throws IOException {
         Path temporary = root.resolve(TEMPORARY);
         String text = "format=" + FORMAT + "\ngroup=" + group + "\nid=" + id + "\npeers=" + peers + "\nname=" + name
@@ -131,18 +137,22 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         Fsync.names(root);
     }
 
-    /** @throws DataDirectoryException if it is another coordinator's, or of one that has been taken out of its group */
+    /**
+     * Checks that this coordinator may use the directory.
+     *
+     * @throws DataDirectoryException if the directory belongs to another coordinator, or to one that was removed from
+     *     its group
+     */
     void requireOwn(ConsensusOptions options, Path root) {
         if (!id.equals(options.id())) {
             throw DataDirectoryException.unusable(
                     root.resolve(FILE),
-                    "it is of another coordinator: it says id=" + id + " instead of id=" + options.id(),
-                    "start with the --id that it names or choose another --data-dir");
+                    "it belongs to another coordinator: it contains id=" + id + " instead of id=" + options.id(), "start with that --id, or choose another --data-dir");
         }
         if (state == State.DISMISSED) {
             throw DataDirectoryException.unusable(
                     root,
-                    "coordinator " + id + " was taken out of its group by `slotkeeper coordinator remove`",
+                    "coordinator " + id + " was removed from its group by `slotkeeper coordinator remove`",
                     "to add it again, empty that directory, start it, and run `slotkeeper coordinator add " + id + "="
                             + options.peers().get(id) + "`");
         }

@@ -16,7 +16,10 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/** Who votes in the group, and how that is changed: one coordinator at a time, by a committed entry of the log. */
+/**
+ * Reads and changes the voters of the Raft group. Each change adds or removes one coordinator through a committed
+ * configuration entry.
+ */
 final class GroupMembers {
     private final RaftGroupId group;
     private final Voter self;
@@ -24,13 +27,20 @@ final class GroupMembers {
     private final AtomicLong calls = new AtomicLong();
     private final AtomicBoolean changing = new AtomicBoolean();
 
-    /** @param self with the address where this coordinator is now */
+    /**
+     * Creates the view of one group.
+     *
+     * @param self this coordinator with its current address
+     */
     GroupMembers(RaftGroupId group, Voter self) {
         this.group = group;
         this.self = self;
     }
 
-    /** A group to begin with. One without anybody: this coordinator neither votes nor stands for election until a leader includes it. */
+    /**
+     * Builds the initial Raft group. With an empty list, this coordinator neither votes nor starts elections until a
+     * leader adds it.
+     */
     RaftGroup of(List<Voter> voters) {
         return RaftGroup.valueOf(group, voters.stream().map(GroupMembers::peer).toList());
     }
@@ -42,16 +52,19 @@ final class GroupMembers {
                 .build();
     }
 
-    /** The voters by the log of this server. */
+    /** Returns the voters according to this server's log. */
     List<RaftPeer> current(RaftServer server) {
         try {
             return List.copyOf(server.getDivision(group).getRaftConf().getCurrentPeers());
         } catch (IOException e) {
-            throw failed("cannot read who votes", e);
+            throw failed("cannot read the Raft configuration", e);
         }
     }
 
-    /** The same; of itself this coordinator knows better: one that is alone may have been started at another address. */
+    /**
+     * Like {@link #current}, but uses this coordinator's actual address. A single coordinator may have been restarted
+     * at a new address.
+     */
     List<Voter> voters(RaftServer server) {
         return current(server).stream()
                 .map(peer -> new Voter(peer.getId().toString(), peer.getAddress()))
@@ -59,12 +72,12 @@ final class GroupMembers {
                 .toList();
     }
 
-    /** Commits that a coordinator has no vote; blocks. */
+    /** Removes a coordinator from the voters. Blocks until the change is committed. */
     void expel(RaftServer server, String id) {
         exclusively(() -> {
             if (id.equals(self.id())) {
-                // Ratis would commit it, and close this log for good.
-                leaveToNextLeader(server, id + " leads, and the next leader has to take its vote");
+                // Ratis would commit the leader's own removal and then close this log permanently.
+                leaveToNextLeader(server, id + " is the leader, so the next leader has to remove it");
             }
             requireNoRemnantOf(server, id);
             change(server, without(server, id).toList());
@@ -72,8 +85,11 @@ final class GroupMembers {
     }
 
     /**
-     * Commits that it has one, under this name and no other; blocks. One that has moved loses its former vote first: a leader that Ratis elects in the middle
-     * of a change asks only the new voters, so the two groups must differ by no more than one.
+     * Adds a coordinator to the voters under exactly this name. Blocks until the change is committed.
+     *
+     * <p>If the coordinator has changed its address, its old entry is removed in a separate change first. A Ratis
+     * candidate in the middle of a change asks only the new voters, so the old and new configurations must differ by at
+     * most one voter.
      */
     void include(RaftServer server, Voter voter) {
         if (voters(server).stream()
@@ -89,10 +105,13 @@ final class GroupMembers {
         });
     }
 
-    /** A change lasts for as long as its newcomer answers without catching up; who asks again must not pile threads up behind it. */
+    /**
+     * Runs a change unless another change is in progress. A change lasts as long as the new member responds without
+     * catching up, and retries must not pile up threads behind it.
+     */
     private void exclusively(Runnable change) {
         if (!changing.compareAndSet(false, true)) {
-            throw new IllegalStateException("another change of the group is under way");
+            throw new IllegalStateException("another change of the group is in progress");
         }
         try {
             change.run();
@@ -109,8 +128,11 @@ final class GroupMembers {
     }
 
     /**
-     * A leader of Ratis 3.3 that is elected in the middle of a change goes on sending to whoever has left by it. To include that one again
-     * fails, and so does every later change of that leader. The next leader is free of it.
+     * Transfers the leadership and fails if this leader still replicates to the removed coordinator.
+     *
+     * <p>In Ratis 3.3, a leader that is elected in the middle of a change keeps replicating to the peer that the change
+     * removed. Adding that peer again fails, and so does every later change on that leader. The next leader does not
+     * have this problem.
      */
     private void requireNoRemnantOf(RaftServer server, String id) {
         try {
@@ -120,10 +142,10 @@ final class GroupMembers {
                     .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
             if (remnant) {
                 leaveToNextLeader(
-                        server, "an election has interrupted the last change, and the next leader has to end it");
+                        server, "an election interrupted the last change of the group, so the next leader has to complete it");
             }
         } catch (IOException e) {
-            throw failed("cannot read who votes", e);
+            throw failed("cannot read the Raft configuration", e);
         }
     }
 
@@ -131,7 +153,7 @@ final class GroupMembers {
         return voters(server).stream().filter(voter -> !voter.id().equals(id));
     }
 
-    /** Nothing is done when it would change nothing. */
+    /** Commits a new set of voters, unless it equals the current set. */
     private void change(RaftServer server, List<Voter> wanted) {
         if (Set.copyOf(wanted).equals(Set.copyOf(voters(server)))) {
             return;
@@ -149,10 +171,10 @@ final class GroupMembers {
                             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                             .build()));
             if (!reply.isSuccess()) {
-                throw failed("cannot change who votes", reply.getException());
+                throw failed("cannot change the Raft configuration", reply.getException());
             }
         } catch (IOException e) {
-            throw failed("cannot change who votes", e);
+            throw failed("cannot change the Raft configuration", e);
         }
     }
 

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 
-/** What a data directory says of its group before it is opened. Stateless; blocks. */
+/** Reads the group size from a data directory before the directory is opened. Stateless; methods block. */
 public final class KnownGroup {
     private KnownGroup() {}
 
     /**
-     * How many coordinators vote in it, as far as the directory knows; empty when it belongs to none, or its coordinator has no vote yet.
-     * Whatever is wrong with the directory is told by who opens it.
+     * Returns the number of voters recorded in the directory. Returns empty if the directory belongs to no group, or if
+     * its coordinator is not a voter. Errors are ignored here, and reported when the directory is opened.
      */
     public static OptionalInt size(Path dataDir) {
         try {

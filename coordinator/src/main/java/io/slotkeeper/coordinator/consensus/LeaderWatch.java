@@ -29,20 +29,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election as soon as the leader's process is gone. By its silence alone, Ratis notices that only after one to two election
- * timeouts.
+ * Starts an election as soon as the leader's process is down. Ratis alone would notice that only after one to two
+ * election timeouts.
  *
- * <p>A follower keeps an idle connection to the leader. When the other side closes it and refuses a new one, nobody listens there any more. The
- * oldest of the remaining voters stands then; the others would split the votes, and stand by their timeouts only. So does everybody when
- * the leader hangs or is cut off, which closes nothing. To be wrong costs an election and nothing else. Has one thread.
+ * <p>A follower keeps an idle connection to the leader. If the leader's side closes the connection and refuses a new
+ * one, no process listens there any more. The remaining voter with the longest uptime then starts an election. The
+ * other voters wait for their election timeouts, because they would split the vote.
+ *
+ * <p>A leader that hangs or is partitioned closes no connection, so all voters rely on their timeouts in that case. A
+ * false alarm costs only one election. Runs on one dedicated thread.
  */
 final class LeaderWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
     private static final long EVERY_MILLIS = 50;
-    /** While this one leads, or has a connection, which tells of its end by itself. */
+    /**
+     * The poll interval on the leader, and on a follower with an open connection. An open connection signals its own
+     * closing.
+     */
     private static final long AT_REST_MILLIS = 250;
 
-    /** While nobody else votes. */
+    /** The poll interval while this coordinator is the only voter. */
     private static final long ALONE_MILLIS = 2000;
 
     private final RaftServer server;
@@ -56,12 +62,12 @@ final class LeaderWatch implements AutoCloseable {
     private final ScheduledExecutorService thread;
 
     private volatile Supplier<List<String>> oldestFirst = () -> ids().toList();
-    /** The connection to the leader, of this thread only. */
+    /** The connection to the leader. Accessed only by the watch thread. */
     private Optional<Link> link = Optional.empty();
 
     private long pauseMillis = EVERY_MILLIS;
 
-    /** An idle connection. */
+    /** An idle gRPC connection to the leader. */
     private static final class Link {
         final RaftPeer peer;
         final ManagedChannel channel;
@@ -69,7 +75,7 @@ final class LeaderWatch implements AutoCloseable {
 
         Link(RaftPeer peer, Optional<SslContext> tls) {
             this.peer = peer;
-            // Without the proxy that the surroundings may name.
+            // Ignore any proxy that the environment configures.
             NettyChannelBuilder builder =
                     NettyChannelBuilder.forTarget(peer.getAddress()).proxyDetector(target -> null);
             this.channel = tls.map(builder::sslContext)
@@ -77,7 +83,7 @@ final class LeaderWatch implements AutoCloseable {
                     .build();
         }
 
-        /** Calls back, on any thread, whenever the connection opens or ends. */
+        /** Calls the callback, on any thread, whenever the connection opens or closes. */
         void onChange(Runnable changed) {
             ConnectivityState state = channel.getState(false);
             if (state != ConnectivityState.SHUTDOWN) {
@@ -88,7 +94,10 @@ final class LeaderWatch implements AutoCloseable {
             }
         }
 
-        /** Whether it was open once, was closed, and cannot be opened again. Connects when it is not open. */
+        /**
+         * Returns whether the connection was open before, has closed, and cannot be reopened. Also triggers a
+         * connection attempt if the connection is not open.
+         */
         boolean isRefused() {
             ConnectivityState state = channel.getState(true);
             wasOpen |= state == ConnectivityState.READY;
@@ -97,11 +106,11 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     /**
-     * Watches nobody yet.
+     * Creates the watch without starting it.
      *
-     * @param leader the id of the one that leads; empty when none is known
-     * @param contact is told at each look whether anybody leads
-     * @param identity by which coordinators know each other
+     * @param leader supplies the ID of the leader; empty if no leader is known
+     * @param contact updated at each poll with whether there is a leader
+     * @param identity the certificates with which coordinators authenticate each other
      */
     LeaderWatch(
             RaftServer server,
@@ -124,11 +133,14 @@ final class LeaderWatch implements AutoCloseable {
             daemon.setDaemon(true);
             return daemon;
         };
-        // A connection tells of its end also when the watch is closed.
+        // Discard late tasks: a connection still reports its closing after the watch has been closed.
         this.thread = new ScheduledThreadPoolExecutor(1, named, new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Names who stands first: the one that has run for the longest is the quickest. Before, the ids decide. */
+    /**
+     * Sets the order in which voters start an election. The voter with the longest uptime is the fastest. The default
+     * order is by ID.
+     */
     void prefer(Supplier<List<String>> order) {
         oldestFirst = order;
     }
@@ -138,7 +150,7 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     private void lookIn(long millis) {
-        // Ends with the thread; nothing is thrown.
+        // The task never throws, and ends when the executor shuts down.
         var unused = thread.schedule(
                 () -> {
                     look();
@@ -150,7 +162,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private void look() {
         try {
-            // Ratis tells its state machine of a new leader, and never that there is none.
+            // Ratis notifies the state machine of a new leader, but never of a missing leader, so poll for that.
             contact.look(server.getDivision(group).getInfo().getLeaderId() != null, System.nanoTime());
             Optional<String> known = leader.get();
             boolean leads = known.equals(Optional.of(self));
@@ -160,12 +172,12 @@ final class LeaderWatch implements AutoCloseable {
                 RaftPeer gone = link.get().peer;
                 drop();
                 if (isNextAfter(gone)) {
-                    LOG.info("The leader {} is gone: {} stands for election.", gone.getId(), server.getId());
+                    LOG.info("Leader {} is down; {} is starting an election.", gone.getId(), server.getId());
                     stand(gone.getId());
                 }
             }
         } catch (IOException | RuntimeException e) {
-            LOG.debug("The leader could not be watched", e);
+            LOG.debug("Cannot check the connection to the leader", e);
         }
     }
 
@@ -193,7 +205,10 @@ final class LeaderWatch implements AutoCloseable {
         link = Optional.empty();
     }
 
-    /** Not when this one misses another voter in the order: that one may see itself first. */
+    /**
+     * Returns whether this coordinator should start the election. Returns false if its order lacks another voter,
+     * because that voter may consider itself first.
+     */
     private boolean isNextAfter(RaftPeer gone) {
         List<String> left = ids().filter(id -> !id.equals(id(gone))).toList();
         List<String> order = oldestFirst.get().stream().filter(left::contains).toList();
@@ -208,7 +223,10 @@ final class LeaderWatch implements AutoCloseable {
         return Voter.idOf(voter.getId().toString());
     }
 
-    /** What a leader asks of its heir when it hands over. Refused in a newer term than that of the last entry. */
+    /**
+     * Starts an election with the request that a leader sends to its successor in a leadership transfer. Ratis refuses
+     * the request if the current term is higher than that of the last entry.
+     */
     private void stand(RaftPeerId gone) throws IOException {
         TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
         requests.startElection(StartLeaderElectionRequestProto.newBuilder()

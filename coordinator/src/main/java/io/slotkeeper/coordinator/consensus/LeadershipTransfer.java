@@ -20,15 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership to the follower that answered last, so that a planned stop costs no election timeout. The other
- * must have the whole log: an attempt fails when a record is committed meanwhile, and is repeated. Stateless; blocks.
+ * Transfers the leadership to the follower that responded most recently, so that a planned stop does not cost an
+ * election timeout. The successor must have the whole log. An attempt therefore fails if a record is committed in the
+ * meantime, and is then retried. Stateless; methods block.
  */
 final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     private static final long ATTEMPT_MILLIS = 500;
     private static final long WITHIN_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** A follower that has been silent for longer is not asked to lead. */
+    /** A follower that has not responded for this long is not chosen as the successor. */
     private static final long SILENT_MILLIS = 1_000;
 
     private final RaftServer server;
@@ -41,24 +42,27 @@ final class LeadershipTransfer {
         this.group = group;
     }
 
-    /** The new leader; empty when there was nothing to hand over, nobody to take it, or no time. */
+    /**
+     * Transfers the leadership and returns the new leader. Returns empty if this server is not the leader, no follower
+     * is eligible, or the transfer times out.
+     */
     static Optional<String> run(RaftServer server, RaftGroupId group) {
         return run(server, group, id -> true);
     }
 
-    /** The same among those with some ids. */
+    /** Transfers the leadership to a follower whose ID is eligible. */
     static Optional<String> run(RaftServer server, RaftGroupId group, Predicate<String> eligible) {
         return new LeadershipTransfer(server, group).handOver(eligible);
     }
 
-    /** Whether this leader and the followers that answered lately are a majority. */
+    /** Returns whether this leader and the followers that responded recently form a quorum. */
     static boolean hearsMajority(RaftServer server, RaftGroupId group) {
         List<ServerRpcProto> followers = followers(server, group);
         long heard = 1 + followers.stream().filter(LeadershipTransfer::answers).count();
         return 2 * heard > 1 + followers.size();
     }
 
-    /** Whether this one leads, and the other has answered it lately. */
+    /** Returns whether this server is the leader and the given follower has responded recently. */
     static boolean hears(RaftServer server, RaftGroupId group, String other) {
         return followers(server, group).stream()
                 .filter(LeadershipTransfer::answers)
@@ -69,7 +73,7 @@ final class LeadershipTransfer {
         return Voter.idOf(follower.getId().getId().toStringUtf8());
     }
 
-    /** Of a leader; a follower has none. */
+    /** Returns the followers of this server. The list is empty unless this server is the leader. */
     static List<ServerRpcProto> followers(RaftServer server, RaftGroupId group) {
         try {
             return server.getDivision(group)
@@ -78,18 +82,18 @@ final class LeadershipTransfer {
                     .getLeaderInfo()
                     .getFollowerInfoList();
         } catch (IOException e) {
-            throw new UncheckedIOException("the consensus log has lost its group " + group, e);
+            throw new UncheckedIOException("the Raft server cannot find its group " + group, e);
         }
     }
 
-    /** Ratis itself looks for its majority only when it has nothing else to do. */
+    /** Steps down without a successor. Ratis itself checks for a quorum only when it is idle. */
     static void resign(RaftServer server, RaftGroupId group) {
         LeadershipTransfer self = new LeadershipTransfer(server, group);
         try {
-            // Its end is told by notifyNotLeader.
+            // Ratis reports the completion through notifyNotLeader.
             var unused = server.transferLeadershipAsync(self.request(null));
         } catch (IOException e) {
-            LOG.warn("{} could not give up the leadership.", server.getId(), e);
+            LOG.warn("{} could not step down as leader.", server.getId(), e);
         }
     }
 
@@ -105,19 +109,22 @@ final class LeadershipTransfer {
                 next = (heir.isPresent() && attempt(heir.get()) ? heir : successor())
                         .map(name -> Voter.idOf(name.toString()));
                 if (next.isEmpty()) {
-                    // The heir has to catch up first, or to be elected, and nobody tells when it has.
+                    // Poll, because there is no notification when the successor has caught up or has been elected.
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             }
-            next.ifPresent(id -> LOG.info("{} has handed the leadership to {}.", server.getId(), id));
+            next.ifPresent(id -> LOG.info("{} transferred the leadership to {}.", server.getId(), id));
             return next;
         } catch (IOException e) {
-            LOG.warn("{} could not hand over the leadership; the others will elect a leader.", server.getId(), e);
+            LOG.warn("{} could not transfer the leadership; the other coordinators will elect a leader.", server.getId(), e);
             return Optional.empty();
         }
     }
 
-    /** On a busy machine an election ends after the attempt that has caused it, and another one than the heir may win. */
+    /**
+     * Returns the current leader if it is another server. On a busy machine, an election can finish after the attempt
+     * that triggered it, and a server other than the chosen one may win.
+     */
     private Optional<RaftPeerId> successor() throws IOException {
         return Optional.ofNullable(server.getDivision(group).getInfo().getLeaderId())
                 .filter(leader -> !leader.equals(server.getId()));
@@ -126,12 +133,12 @@ final class LeadershipTransfer {
     private boolean attempt(RaftPeerId heir) throws IOException {
         RaftClientReply reply = server.transferLeadership(request(heir));
         if (!reply.isSuccess()) {
-            LOG.debug("{} did not take the leadership over", heir, reply.getException());
+            LOG.debug("The leadership transfer to {} failed", heir, reply.getException());
         }
         return reply.isSuccess();
     }
 
-    /** To an heir, or to nobody when that is null. */
+    /** Builds a transfer request. A null target means stepping down without a successor. */
     private TransferLeadershipRequest request(RaftPeerId heir) {
         return new TransferLeadershipRequest(client, server.getId(), group, ++call, heir, ATTEMPT_MILLIS);
     }
@@ -140,7 +147,7 @@ final class LeadershipTransfer {
         return follower.getLastRpcElapsedTimeMs() < SILENT_MILLIS;
     }
 
-    /** Whom to hand over to; empty on a follower. */
+    /** Chooses the follower to transfer the leadership to. Returns empty if this server is not the leader. */
     private Optional<RaftPeerId> heir(Predicate<String> eligible) throws IOException {
         RoleInfoProto role = server.getDivision(group).getInfo().getRoleInfoProto();
         return role.getLeaderInfo().getFollowerInfoList().stream()

@@ -7,38 +7,40 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * What a coordinator's log has led to, as bytes for a safe place, and back. A directory that is made from a backup belongs to a new
- * group, so that no vote of the former one counts. All coordinators of a group are made from the same backup, once: the same
- * backup and peers make the same group.
+ * Converts the coordinator state to a backup, and restores a data directory from a backup.
+ *
+ * <p>A restored directory belongs to a new group, so that no vote of the old group counts. Restore all coordinators of
+ * a group from the same backup, and only once: the same backup and the same peers always produce the same group name.
  *
  * <p>Stateless; {@link #restore} blocks.
  */
 public final class LogBackup {
     private LogBackup() {}
 
-    /** As a snapshot on disk. */
+    /** Encodes the state in the format of a snapshot file. */
     public static byte[] of(ClusterState state) {
         return SnapshotFile.encode(state);
     }
 
     /**
-     * Reads a backup.
+     * Decodes a backup.
      *
-     * @param file where it was, for messages
-     * @throws DataDirectoryException if it is not what {@link #of} returned
+     * @param file the source of the backup, for error messages
+     * @throws DataDirectoryException if the bytes were not produced by {@link #of}
      */
     public static ClusterState read(Path file, byte[] backup) {
         return SnapshotFile.decode(file, backup);
     }
 
     /**
-     * Makes the data directory of a coordinator, which observes the nodes at first: they may have changed since the backup.
+     * Creates a coordinator's data directory from a state. The restored coordinator only observes the nodes at first,
+     * because they may have changed since the backup.
      *
-     * @throws DataDirectoryException if the directory holds anything, or cannot be written
+     * @throws DataDirectoryException if the directory is not empty, or cannot be written
      */
     public static void restore(ConsensusOptions options, ClusterState state) {
         ClusterState begun = state.observing();
-        // The peers count too: another group made from the same backup is another one.
+        // Include the peers, so that different groups restored from the same backup get different names.
         String content = UUID.nameUUIDFromBytes(of(begun)) + "/" + options.peers();
         String group = "slotkeeper-" + UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8));
         try (DataDirectory directory = DataDirectory.ofNobody(options)) {

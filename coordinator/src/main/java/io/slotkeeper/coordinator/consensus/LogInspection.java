@@ -20,11 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads everything that Ratis will recover from, before it does. What was acknowledged must be there: every snapshot
- * and every entry is sound, the entries follow each other without a gap, and they reach at least the watermark.
+ * Validates the snapshots and log segments before Ratis recovers from them. Everything that was acknowledged must be
+ * present: every snapshot and entry must be intact, and the entries must be contiguous and reach at least the
+ * watermark.
  *
- * <p>Only the very end of the open segment may be torn: a record that was being written when the process died, beyond
- * the watermark and with nothing behind it, is cut off. Anything else is refused. Single use; blocks.
+ * <p>Only the end of the open segment may be torn. A record that was being written when the process died is truncated,
+ * provided that it is beyond the watermark and no valid entry follows it. Any other damage is fatal. An instance is
+ * used once, and blocks.
  */
 final class LogInspection {
     private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
@@ -37,7 +39,7 @@ final class LogInspection {
     private long covered = -1;
     private long lastTerm = -1;
 
-    /** A segment file by its name; {@code last} is -1 while it is open. */
+    /** A segment file with the index range from its name. {@code last} is -1 for an open segment. */
     private record Segment(Path file, long first, long last) {
         boolean open() {
             return last < 0;
@@ -49,7 +51,11 @@ final class LogInspection {
         this.watermark = watermark;
     }
 
-    /** @throws DataDirectoryException at the first thing that is wrong */
+    /**
+     * Runs all checks.
+     *
+     * @throws DataDirectoryException at the first problem
+     */
     void run() throws IOException {
         requireDirectory(group);
         InterruptedRenames.mend(group);
@@ -64,7 +70,8 @@ final class LogInspection {
                     "ends at entry " + covered + ", but entry " + watermark + " had been applied");
         }
         inspectMetadata(!segments.isEmpty() || covered >= 0);
-        // Ratis takes all that it reads for flushed, also what a killed process has only written.
+        // Ratis assumes that everything it reads has been flushed, including data that a killed process wrote without
+        // flushing.
         Fsync.tree(group);
     }
 
@@ -117,7 +124,7 @@ final class LogInspection {
         }
         SegmentScan scan = SegmentScan.of(segment.file(), segment.first());
         if (segment.open() && scan.neverBegun() && covered >= watermark) {
-            LOG.warn("{} was made and never written, as on a full disk; it is removed.", segment.file());
+            LOG.warn("Deleting {}, which was created but never written, probably because the disk was full.", segment.file());
             Files.delete(segment.file());
             return;
         }
@@ -134,7 +141,10 @@ final class LogInspection {
         lastTerm = Math.max(lastTerm, scan.lastTerm());
     }
 
-    /** A leader's snapshot has overtaken it. Ratis drops it only when it is closed, and can append nothing behind the gap. */
+    /**
+     * Closes an open segment that ends before a snapshot from the leader. Ratis purges only closed segments, and cannot
+     * append after the gap.
+     */
     private static void close(Segment segment, SegmentScan scan) throws IOException {
         Files.move(segment.file(), segment.file().resolveSibling("log_" + segment.first() + "-" + scan.lastIndex()));
     }
@@ -145,7 +155,7 @@ final class LogInspection {
             throw DataDirectoryException.damaged(segment.file(), scan.problem());
         }
         LOG.warn(
-                "{} {}: a record that was being written when the process died; nobody was told of it, it is cut off.",
+                "{} {}. Truncating this record: it was being written when the process died, and was never acknowledged.",
                 segment.file(),
                 scan.problem());
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {
@@ -154,7 +164,9 @@ final class LogInspection {
         }
     }
 
-    /** Terms that went back would let this coordinator vote twice in one term. */
+    /**
+     * Checks the stored term against the log. A term that went back would let this coordinator vote twice in one term.
+     */
     private void inspectMetadata(boolean hasEntries) throws IOException {
         Path file = VoteFile.in(group);
         if (!Files.exists(file)) {
@@ -169,7 +181,7 @@ final class LogInspection {
             long term = Long.parseLong(metadata.getProperty("term", ""));
             if (term < lastTerm) {
                 throw DataDirectoryException.damaged(
-                        file, "says term " + term + ", but the log has entries of term " + lastTerm);
+                        file, "contains term " + term + ", but the log has entries of term " + lastTerm);
             }
         } catch (IllegalArgumentException e) {
             throw DataDirectoryException.damaged(file, "has no readable term", e);

@@ -15,8 +15,8 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Takes the place of Ratis's own metrics, which it finds as a service. Nobody reads them, and they sample a dozen timers in each commit that a
- * failover waits for. Stateless.
+ * Disables Ratis's own metrics; Ratis loads this class as a service. The metrics are unused, and they sample a dozen
+ * timers in every commit that a failover waits for. Stateless.
  */
 public final class NoRatisMetrics extends MetricRegistries {
 
@@ -85,7 +85,7 @@ public final class NoRatisMetrics extends MetricRegistries {
         }
     }
 
-    /** It does count: Ratis may read what it has counted. */
+    /** A working counter, because Ratis may read its own counts. */
     private record Counter(LongAdder count) implements LongCounter {
 
         @Override

@@ -2,16 +2,19 @@ package io.slotkeeper.coordinator.consensus;
 
 import java.util.Optional;
 
-/** A proposal was certainly not committed because this coordinator does not lead. Ask the leader. */
+/**
+ * Signals that a proposal was definitely not committed, because this coordinator is not the leader. Retry on the
+ * leader.
+ */
 public final class NotLeaderException extends RuntimeException {
     private final transient Optional<String> leader;
 
     public NotLeaderException(Optional<String> leader) {
-        super("this coordinator does not lead; " + leader.map(l -> "ask " + l).orElse("no leader is known yet"));
+        super("this coordinator is not the leader; " + leader.map(l -> "ask " + l).orElse("no leader is known yet"));
         this.leader = leader;
     }
 
-    /** Id of the leading coordinator, when known. */
+    /** Returns the ID of the leader, if known. */
     public Optional<String> leader() {
         return leader;
     }

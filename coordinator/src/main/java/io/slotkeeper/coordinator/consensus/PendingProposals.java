@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientRequest;
 
-/** The proposals of this process that wait for their outcome. Methods may be called from any thread. */
+/** Tracks the proposals of this process that are waiting for their outcome. Thread-safe. */
 final class PendingProposals {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong nextCall = new AtomicLong();
     private final Map<Long, Proposal> waiting = new ConcurrentHashMap<>();
     private final long timeoutMillis;
 
-    /** One proposal. */
+    /** A proposal that is waiting for its outcome. */
     static final class Proposal {
         private final long call;
         private final CompletableFuture<ApplyOutcome> outcome = new CompletableFuture<>();
@@ -63,13 +63,16 @@ final class PendingProposals {
         });
     }
 
-    /** Ratis refused or gave up: certainly not committed when the record never entered the log. */
+    /**
+     * Fails a proposal that Ratis has refused or abandoned. The record is definitely not committed only if it never
+     * entered the log.
+     */
     void failed(Proposal proposal, Throwable cause, Optional<String> leader) {
         waiting.remove(proposal.call);
         proposal.outcome.completeExceptionally(proposal.inLog ? unknown(cause) : new NotLeaderException(leader));
     }
 
-    /** The process stops taking part. */
+    /** Fails all pending proposals at shutdown. */
     void close() {
         waiting.values().forEach(proposal -> failed(proposal, null, Optional.empty()));
     }
@@ -78,14 +81,14 @@ final class PendingProposals {
         if (waiting.remove(proposal.call) != null) {
             proposal.outcome.completeExceptionally(new UncertainProposalException(
                     "the proposal was not committed within " + timeoutMillis
-                            + " ms and may still be; read the state before repeating it",
+                            + " ms, but may be committed later; read the state before retrying",
                     null));
         }
     }
 
     private static UncertainProposalException unknown(Throwable cause) {
         return new UncertainProposalException(
-                "leadership was lost while the proposal was in the log; read the state before repeating it", cause);
+                "leadership was lost while the proposal was in the log; read the state before retrying", cause);
     }
 
     private Optional<Proposal> find(RaftClientRequest request) {

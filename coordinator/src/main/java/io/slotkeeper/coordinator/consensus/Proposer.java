@@ -16,7 +16,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Hands records to the Raft server of this process, without a client in between. Thread-safe. */
+/** Submits records directly to the Raft server of this process, without a Ratis client. Thread-safe. */
 final class Proposer {
     private final RaftServer server;
     private final RaftGroupId group;
@@ -30,11 +30,11 @@ final class Proposer {
         this.leader = leader;
     }
 
-    /** As {@link ConsensusLog#propose}. */
+    /** Implements {@link ConsensusLog#propose}. */
     CompletionStage<ApplyOutcome> propose(SlotMapRecord record) {
         Proposal proposal = proposals.begin();
         try {
-            // The outcome goes to the proposal; nothing is left in the returned future.
+            // The outcome is delivered through the proposal, so the returned future is not needed.
             var unused = entrance()
                     .submitClientRequestAsync(requestFor(proposal, record))
                     .whenComplete((reply, error) -> settle(proposal, reply, error));
@@ -44,12 +44,15 @@ final class Proposer {
         return proposal.outcome().minimalCompletionStage();
     }
 
-    /** The server would hand a request to a thread of its own and wait for that one; its part for the group takes it on the caller's. */
+    /**
+     * Returns the group's division if possible, because it accepts a request on the caller's thread. The server would
+     * pass the request to another thread and wait for it.
+     */
     private RaftClientAsynchronousProtocol entrance() throws IOException {
         return server.getDivision(group) instanceof RaftClientAsynchronousProtocol direct ? direct : server;
     }
 
-    /** Success was already told from the apply path; only failures are news here. */
+    /** Reports a failure. A success has already been reported when the record was applied. */
     private void settle(Proposal proposal, RaftClientReply reply, Throwable error) {
         if (error != null) {
             proposals.failed(proposal, error, leader.get());

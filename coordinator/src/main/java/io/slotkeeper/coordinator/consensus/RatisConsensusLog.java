@@ -27,11 +27,11 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The consensus log on Apache Ratis, for a group of one as for a group of three. */
+/** Implements the consensus log with Apache Ratis, for a single coordinator as well as for a group. */
 public final class RatisConsensusLog implements ConsensusLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisConsensusLog.class);
 
-    /** Until calls of peers that do not end are given up. */
+    /** How long closing waits for unfinished calls from peers before it interrupts them. */
     private static final long CLOSE_MILLIS = 3000;
 
     private final RaftServer server;
@@ -48,9 +48,9 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final DiskWatch diskWatch;
     private final PauseMonitor pauseMonitor = new PauseMonitor();
     private final GroupContact contact = new GroupContact();
-    /** What the leader had committed when it was first heard; -1 until then. */
+    /** The leader's commit index at the first contact; -1 until then. */
     private volatile long catchUpGoal = -1;
-    /** Kept from the start on, since a server that is closed hands it out no more. */
+    /** Saved at startup, because a closed server no longer provides it. */
     private volatile Optional<DivisionInfo> started = Optional.empty();
 
     private RatisConsensusLog(
@@ -85,7 +85,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.diskWatch = new DiskWatch(directory.spareRoom(), directory.voteFile(), machine.failure()::complete);
     }
 
-    /** The term in which this server leads; empty when it does not. */
+    /** Returns the term in which this server is the leader, or empty if it is not the leader. */
     private Optional<Long> ledTerm() {
         DivisionInfo info = division().getInfo();
         long term = info.getCurrentTerm();
@@ -96,22 +96,24 @@ public final class RatisConsensusLog implements ConsensusLog {
         try {
             return server.getDivision(group);
         } catch (IOException e) {
-            throw new UncheckedIOException("the consensus log of " + self + " has lost its group " + group, e);
+            throw new UncheckedIOException("the Raft server of " + self + " cannot find its group " + group, e);
         }
     }
 
     /**
-     * Opens or creates the log and starts to take part. Returns at once; the work is done on a thread of its own.
+     * Opens or creates the log and starts participating in the group. Returns immediately, and does the work on a
+     * dedicated thread.
      *
-     * @return completes on that thread. Fails with {@link DataDirectoryException} when the data directory is damaged,
-     *     foreign, locked or not accessible, with the exception of the admission, and with {@link UncheckedIOException} when the port cannot be bound
+     * @return a future that completes on that thread. Fails with {@link DataDirectoryException} if the data directory
+     *     is damaged, locked, inaccessible or owned by another coordinator; with the admission's exception if admission
+     *     is refused; and with {@link UncheckedIOException} if the port cannot be bound
      */
     public static Future<ConsensusLog> start(ConsensusOptions options, Admission admission, Listener listener) {
         return Blocking.call(
                 "open-log-" + options.id(), () -> open(options, admission, listener, ConsensusTuning.DEFAULT));
     }
 
-    /** As {@link #start}, on the calling thread. */
+    /** Like {@link #start}, but runs on the calling thread. */
     static RatisConsensusLog open(
             ConsensusOptions options, Admission admission, Listener listener, ConsensusTuning tuning) {
         DataDirectory directory = DataDirectory.open(options, admission);
@@ -139,9 +141,10 @@ public final class RatisConsensusLog implements ConsensusLog {
         }
     }
 
-    /** Ratis would end the whole process when it cannot bind its port. */
+    /** Checks the port in advance, because Ratis exits the whole process if it cannot bind its port. */
     private static void requireFreePort(ConsensusOptions options) throws IOException {
-        // Not one that listens: a process that is just being started would inherit it, and hold the port for a moment.
+        // Do not use a listening socket: a child process that is just starting would inherit it and briefly hold the
+        // port.
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(options.host(), options.port()));
@@ -213,7 +216,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     @Override
     public void replaced() {
         directory.settle(GroupManifest.State.SETTLED);
-        // The entry that says so may have been applied before.
+        // The configuration entry may have been applied before the state changed.
         votersChanged(voters());
     }
 
@@ -227,7 +230,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         try {
             directory.votersChanged(now);
         } catch (UncheckedIOException e) {
-            LOG.warn("{} could not note who votes: {}", self, e.getMessage());
+            LOG.warn("{} could not save the list of voters: {}", self, e.getMessage());
         }
     }
 
@@ -266,10 +269,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         return failure.thenApply(
                 cause -> (cause instanceof LaterReleaseException || cause instanceof LogClosedException)
                         ? cause.getMessage()
-                        : "its Raft log in " + directory.storage() + " cannot be written any more ("
-                                + rootOf(cause).getMessage()
-                                + "), so it can neither vote nor decide. Make room there or repair the disk,"
-                                + " then start it again; a majority of the others goes on without it");
+                        : "its Raft log in " + directory.storage() + " cannot be written any more (" + rootOf(cause).getMessage() + "), so it can neither vote nor commit. Free up space or repair the disk," + " then start it again; the other coordinators continue without it if they have a quorum");
     }
 
     private static Throwable rootOf(Throwable failure) {
@@ -320,8 +320,8 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     /**
-     * The log is closed first, then the connections. gRPC waits without end for a peer that began a call in the very moment of the
-     * shutdown, until it is interrupted.
+     * Closes the server, which closes the log first and the connections second. gRPC waits forever for a peer that
+     * started a call at the moment of the shutdown, so the closing thread is interrupted after a timeout.
      */
     private void closeServer() {
         CompletableFuture<Void> closed = new CompletableFuture<>();

@@ -18,19 +18,27 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis's settings: durable, quick to commit small records, quick to elect. Stateless. */
+/**
+ * Builds the Ratis configuration, tuned for durability, fast commits of small records and fast elections. Stateless.
+ */
 final class RatisProperties {
-    /** A record larger than this is refused. */
+    /** The maximum size of a record. Larger records are refused. */
     static final SizeInBytes MAX_RECORD = SizeInBytes.valueOf("1MB");
 
-    /** The length before a record, and its checksum. */
+    /** The size of a record's length prefix and checksum. */
     private static final int FRAMING_BYTES = 8;
 
     private static final int PREALLOCATED = 1 << 20;
-    /** How a leader tries to reach a follower that fails it: ten times at once, then every 100 ms. By default it would be every 5 s. */
+    /**
+     * The leader's retry policy for an unreachable follower: ten immediate retries, then one every 100 ms. The default
+     * interval would be 5 s.
+     */
     private static final String APPENDER_RETRIES = "1ms,10, 100ms,1000000000";
 
-    /** Held here, or its level would be forgotten. It tells on the console which transport it has found. */
+    /**
+     * A strong reference that keeps the logger's level from being garbage-collected. At its default level, gRPC prints
+     * the detected transport to the console.
+     */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
     static {
@@ -48,8 +56,8 @@ final class RatisProperties {
         GrpcConfigKeys.Client.setPort(properties, options.port());
         GrpcConfigKeys.Admin.setHost(properties, options.host());
         GrpcConfigKeys.Admin.setPort(properties, options.port());
-        // A second connection for heartbeats would have to be opened by every new leader, in its busiest moment;
-        // records are small.
+        // Every new leader would have to open a separate heartbeat connection at its busiest moment. Records are small,
+        // so one connection is enough.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         setLog(properties, tuning.segmentBytes());
         setSnapshots(properties, tuning);
@@ -57,7 +65,7 @@ final class RatisProperties {
         return properties;
     }
 
-    /** Whoever wants to take part has to be a coordinator. */
+    /** Returns the connection parameters. With certificates, every peer must authenticate as a coordinator. */
     static Parameters connections(Optional<ClusterIdentity> identity, PeerRequests requests) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, services) -> server.intercept(requests));
@@ -70,7 +78,7 @@ final class RatisProperties {
                 .setKeyManager(own.keys())
                 .setTrustManager(own.trust(ClusterRole.COORDINATOR))
                 .setMutualTls(true)
-                // Not the native library that is found beside it: the same as for all other connections.
+                // Use the JDK's TLS like all other connections, not the native library on the class path.
                 .setSslProvider(SslProvider.JDK)
                 .build();
     }
@@ -83,10 +91,10 @@ final class RatisProperties {
                 properties, SizeInBytes.valueOf(MAX_RECORD.getSize() + FRAMING_BYTES));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_RECORD);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
-        // The commit index is found again at a restart: writing it into the log would be a second write per commit.
+        // The commit index is recovered at a restart. Storing it in the log would add a second write per commit.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // With it a follower acknowledges entries without writing them, if others from the same index on are being
-        // written.
+        // With this feature on, a follower acknowledges entries without writing them while other entries from the same
+        // index are being written.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
@@ -99,18 +107,23 @@ final class RatisProperties {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, tuning.snapshotEvery());
         RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
-        // What is read from the log at a start can be served to those who resume; what is in a snapshot cannot.
+        // Take no snapshot at shutdown: changes replayed from the log at startup can be sent to resuming subscribers,
+        // but changes in a snapshot cannot.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
     }
 
     /**
-     * The longest timeout is also what a leader waits for a majority to answer: disks and processors that are busy for half a second must not
-     * end its term, nor must its first second, in which everybody is busy with what was lost. One that is alone at its start has no one to wait for; it has
-     * the same timeouts from then on, since others may be added.
+     * Sets the election timeouts.
      *
-     * <p>Among others a follower that times out asks for votes in advance, and gets none while another one hears the leader: only a pause of
-     * the leader itself costs it the leadership. A leader that is gone is noticed sooner, see {@link LeaderWatch}.
+     * <p>The maximum timeout is also how long a leader waits for responses from a quorum. A disk or CPU that is busy
+     * for half a second must not end the leader's term. Neither must the leader's first second, in which all processes
+     * are busy recovering from the failure. A single coordinator elects itself immediately at startup, but uses the
+     * normal timeouts afterwards, because more coordinators may be added.
+     *
+     * <p>In a group, a follower that times out requests a pre-vote, which fails while another follower is in contact
+     * with the leader. So only a pause of the leader itself costs it the leadership. {@link LeaderWatch} detects a
+     * leader whose process is down sooner.
      */
     private static void setElections(RaftProperties properties, boolean alone, long silenceMillis) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(silenceMillis));
@@ -118,7 +131,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(alone ? 10 : 200));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(alone ? 20 : 400));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(500));
-        // A leader that was paused longer than the others wait steps down before it decides anything.
+        // A leader that was paused for longer than the election timeout steps down before it makes any decision.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, millis(alone ? 60_000 : 300));
         RaftServerConfigKeys.setCloseThreshold(properties, millis(86_400_000));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1_500));

@@ -13,8 +13,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Reads one log segment of Ratis to its last sound entry. Format: 8 bytes {@code RaftLog1}, then per entry a varint
- * length, the entry, and the CRC-32C of both; zeros fill the rest of a preallocated file.
+ * Reads a Ratis log segment up to its last valid entry. A segment starts with the 8 bytes {@code RaftLog1}. Each entry
+ * consists of a varint length, the entry data, and the CRC-32C of both. Zeros fill the rest of a preallocated file.
  */
 final class SegmentScan {
     static final int HEADER_LENGTH = 8;
@@ -39,7 +39,10 @@ final class SegmentScan {
         return scan;
     }
 
-    /** Whether nothing was written but perhaps a part of the header, as when the disk was full when the file was made. */
+    /**
+     * Returns whether the file contains at most a partial header. This happens if the disk was full when the file was
+     * created.
+     */
     boolean neverBegun() {
         int same = 0;
         while (same < Math.min(bytes.length, HEADER_LENGTH) && bytes[same] == HEADER[same]) {
@@ -50,7 +53,7 @@ final class SegmentScan {
 
     private void run() {
         if (bytes.length < HEADER_LENGTH || !Arrays.equals(HEADER, Arrays.copyOf(bytes, HEADER_LENGTH))) {
-            problem = "does not begin like a log segment";
+            problem = "does not start with a log segment header";
             return;
         }
         position = HEADER_LENGTH;
@@ -98,7 +101,7 @@ final class SegmentScan {
         }
     }
 
-    /** A 32-bit varint, or -1 when there is none. */
+    /** Reads a 32-bit varint. Returns -1 if the input is not a valid varint. */
     private static long readVarint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < 35 && in.hasRemaining(); shift += 7) {
@@ -120,27 +123,30 @@ final class SegmentScan {
         return true;
     }
 
-    /** Index of the last sound entry; one less than the first when there is none. */
+    /** Returns the index of the last valid entry, or the first index minus one if there is no valid entry. */
     long lastIndex() {
         return lastIndex;
     }
 
-    /** Term of the last sound entry, -1 when there is none. */
+    /** Returns the term of the last valid entry, or -1 if there is no valid entry. */
     long lastTerm() {
         return lastTerm;
     }
 
-    /** What is wrong after the last sound entry; empty when nothing is. */
+    /** Returns a description of the damage after the last valid entry, or an empty string if the segment is intact. */
     String problem() {
         return problem;
     }
 
-    /** Length of the file up to the end of its last sound entry, bytes. */
+    /** Returns the length of the file up to the end of its last valid entry, in bytes. */
     int soundLength() {
         return position;
     }
 
-    /** Whether what follows the last sound entry can be one write that was cut short: nothing readable is behind it. */
+    /**
+     * Returns whether the damage can be explained by one interrupted write, which requires that no valid entry follows
+     * it.
+     */
     boolean endsTorn() {
         for (int start = position + 1; start < bytes.length - Integer.BYTES; start++) {
             if (bytes[start] != 0 && entryAt(start)) {

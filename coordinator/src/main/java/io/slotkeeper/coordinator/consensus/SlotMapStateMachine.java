@@ -38,9 +38,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * Applies committed records, in order, on Ratis's updater thread, and tells the listener.
+ * Applies committed records in order on Ratis's updater thread, and notifies the listener.
  *
- * <p>Per record: apply to the state, advance the watermark, tell the listener, complete the proposal.
+ * <p>For each record, the state machine updates the state, advances the watermark, notifies the listener and completes
+ * the proposal, in that order.
  */
 final class SlotMapStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -55,12 +56,16 @@ final class SlotMapStateMachine extends BaseStateMachine {
     private volatile boolean leading;
     private volatile boolean closing;
     private volatile boolean hasSnapshot;
-    /** Where Ratis puts the snapshot of a leader together. */
+    /** The directory in which Ratis assembles a snapshot received from the leader. */
     private volatile Path incoming;
 
     private volatile Optional<String> leader = Optional.empty();
 
-    /** @param voters told who votes, whenever the log says it */
+    /**
+     * Creates a state machine with the initial state.
+     *
+     * @param voters receives the voters whenever a configuration entry is applied
+     */
     SlotMapStateMachine(
             Watermark watermark,
             ConsensusLog.Listener listener,
@@ -72,7 +77,10 @@ final class SlotMapStateMachine extends BaseStateMachine {
         this.proposals = proposals;
     }
 
-    /** Where to read the term that this server leads now: the server that runs this machine exists only after it. */
+    /**
+     * Sets the source of the term in which this server is the leader. The server is built after its state machine, so
+     * the constructor cannot take this source.
+     */
     void readTermFrom(Supplier<Optional<Long>> source) {
         ledTerm = source;
     }
@@ -89,7 +97,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         return leader;
     }
 
-    // --- life ----------------------------------------------------------------------------------------------------
+    // --- lifecycle -----------------------------------------------------------------------------------------------
 
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
@@ -103,7 +111,10 @@ final class SlotMapStateMachine extends BaseStateMachine {
         });
     }
 
-    /** A leader's snapshot has come whole, and is about to take the place of this one's snapshots and log. */
+    /**
+     * Called when the leader's snapshot has arrived completely and is about to replace the local snapshots and log.
+     * Flushes the new snapshot first.
+     */
     @Override
     public void pause() {
         try {
@@ -116,7 +127,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    /** The leader has replaced the snapshot of a follower that was away for too long. */
+    /** Called after the leader has installed a snapshot on a follower that had fallen too far behind. */
     @Override
     public void reinitialize() throws IOException {
         if (loadSnapshot()) {
@@ -130,7 +141,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Whether there was one. */
+    /** Loads the latest snapshot, and returns whether one exists. */
     private boolean loadSnapshot() throws IOException {
         SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
         if (snapshot == null) {
@@ -149,8 +160,9 @@ final class SlotMapStateMachine extends BaseStateMachine {
     }
 
     /**
-     * A leader asks before each entry and heartbeat that it sends, and a storage without a snapshot lists its directory each time. Only a
-     * follower can find one there that this machine does not know.
+     * Skips the lookup on a leader that has no snapshot. A leader calls this method before every entry and heartbeat,
+     * and a storage without a snapshot lists its directory on every call. Only a follower can have a snapshot that this
+     * state machine does not know about.
      */
     @Override
     public SnapshotInfo getLatestSnapshot() {
@@ -170,7 +182,10 @@ final class SlotMapStateMachine extends BaseStateMachine {
 
     // --- records -------------------------------------------------------------------------------------------------
 
-    /** Called on the leader just before a record enters the log: from here on its outcome may be unknown. */
+    /**
+     * Called on the leader just before a record enters the log. From this point on, a failure leaves the outcome
+     * unknown.
+     */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         proposals.enteredLog(request);
@@ -197,13 +212,16 @@ final class SlotMapStateMachine extends BaseStateMachine {
             return RecordCodec.decode(
                     entry.getStateMachineLogEntry().getLogData().toByteArray());
         } catch (LaterReleaseException e) {
-            // Ratis then closes this server, and says no reason.
+            // Record the cause here, because Ratis closes this server without reporting a reason.
             failure.complete(e);
             throw e;
         }
     }
 
-    /** Called when such an entry is applied. While a change is under way, both groups have a say; what comes of it is told next. */
+    /**
+     * Called when a configuration entry is applied. A joint configuration of old and new voters is skipped, because the
+     * final configuration follows it.
+     */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         if (configuration.getOldPeersCount() == 0) {
@@ -215,18 +233,18 @@ final class SlotMapStateMachine extends BaseStateMachine {
 
     // --- failure -------------------------------------------------------------------------------------------------
 
-    /** Completes with the cause when Ratis gave the log, or the whole server, up. */
+    /** Returns a future that completes with the cause when Ratis has abandoned the log or shut down the server. */
     CompletableFuture<Throwable> failure() {
         return failure;
     }
 
-    /** From the first failure to write on, Ratis refuses every entry, and yet leads on. */
+    /** Records a write failure. After the first failure, Ratis refuses every entry but remains the leader. */
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
         failure.complete(cause);
     }
 
-    /** Also called when this server is closed. */
+    /** Records an unexpected shutdown. Ratis also calls this method during an orderly close. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
         if (!closing) {
@@ -234,25 +252,31 @@ final class SlotMapStateMachine extends BaseStateMachine {
         }
     }
 
-    /** All that is told when Ratis ends a leader's part in a group that has gone on without it. */
+    /**
+     * Treats an unexpected close as a failure. This is the only callback when Ratis shuts down a leader that its group
+     * has removed.
+     */
     @Override
     public void close() throws IOException {
         notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
         super.close();
     }
 
-    /** Its server is about to be closed, which is no failure. */
+    /** Marks the upcoming close of the server as intentional, so that it is not reported as a failure. */
     void closing() {
         closing = true;
     }
 
     // --- leadership ----------------------------------------------------------------------------------------------
 
-    /** Called on the updater thread when the first entry of the new term was applied, so all earlier ones are. */
+    /**
+     * Called on the updater thread when the first entry of the new term has been applied, and with it all earlier
+     * entries.
+     */
     @Override
     public void notifyLeaderReady() {
         synchronized (delivery) {
-            // The leadership may be lost again by the time the first entry of its term is applied.
+            // The leadership may already be lost again when the first entry of the term is applied.
             ledTerm.get().ifPresent(term -> {
                 leading = true;
                 listener.leadershipGained(term, state);
@@ -284,12 +308,15 @@ final class SlotMapStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Before the first entry of a term: another one may have won it, and write other entries under the same numbers. */
+    /**
+     * Checks, before the first entry of a term, that this server has really won the term. Otherwise the real winner
+     * could write different entries at the same indexes.
+     */
     private void requireElected() {
         try {
             if (!OwnVote.isCast(getServer().join().getDivision(getGroupId()))) {
                 LogClosedException closed = new LogClosedException(
-                        "it was held up during an election, and would have led a term that it has not won; start it again");
+                        "its process stalled during an election, and it would have become the leader of a term that it did not win; start it again");
                 failure.complete(closed);
                 throw new IllegalStateException(closed);
             }

@@ -16,13 +16,16 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** A snapshot on disk: 8 bytes magic, the encoded state, 4 bytes CRC-32C of all before. Stateless; methods block. */
+/**
+ * Reads and writes snapshot files. A file consists of an 8-byte magic number, the encoded state, and a 4-byte CRC-32C
+ * of both. Stateless; methods block.
+ */
 final class SnapshotFile {
     private static final long MAGIC = 0x534c_4f54_534e_4150L; // "SLOTSNAP"
 
     private SnapshotFile() {}
 
-    /** Writes a snapshot so that it is either there whole, on disk, or not at all. */
+    /** Writes a snapshot atomically: the file is either complete and flushed, or absent. */
     static void write(Path file, ClusterState state) throws IOException {
         ByteBuffer content = ByteBuffer.wrap(encode(state));
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
@@ -46,17 +49,17 @@ final class SnapshotFile {
     /**
      * Reads a snapshot.
      *
-     * @throws DataDirectoryException if it is not what {@link #write} wrote
+     * @throws DataDirectoryException if the file is not in the format of {@link #write}
      */
     static ClusterState read(Path file) throws IOException {
         return decode(file, Files.readAllBytes(file));
     }
 
-    /** As {@link #read}, of a file by that name. */
+    /** Like {@link #read}, for bytes that are already in memory. {@code file} is used in error messages. */
     static ClusterState decode(Path file, byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
         if (end < Long.BYTES || ByteBuffer.wrap(bytes).getLong() != MAGIC) {
-            throw DataDirectoryException.damaged(file, "is no snapshot of Slotkeeper");
+            throw DataDirectoryException.damaged(file, "is not a Slotkeeper snapshot");
         }
         if (ByteBuffer.wrap(bytes, end, Integer.BYTES).getInt() != checksum(bytes, end)) {
             throw DataDirectoryException.damaged(file, "does not match its checksum");
@@ -71,10 +74,10 @@ final class SnapshotFile {
     }
 
     /**
-     * Checks a snapshot that {@link #read} takes against the digest file that Ratis wants beside it. That is written after the snapshot, and
-     * is written now if it never was.
+     * Checks a snapshot that passed {@link #read} against the MD5 file that Ratis requires next to it. The MD5 file is
+     * written after the snapshot, so this method creates it if it is missing or empty.
      *
-     * @throws IOException if it is another
+     * @throws IOException if the digest does not match
      */
     static void verifyDigest(Path file) throws IOException {
         if (MD5FileUtil.getDigestFileForFile(file.toFile()).length() == 0) {
@@ -83,7 +86,7 @@ final class SnapshotFile {
         MD5FileUtil.verifySavedMD5(file.toFile(), MD5FileUtil.computeMd5ForFile(file.toFile()));
     }
 
-    /** Writes the first snapshot of a group, of its first entry, with the digest that Ratis wants beside it. */
+    /** Writes the initial snapshot of a group at index 1, together with the MD5 file that Ratis requires. */
     static void writeFirst(Path directory, long term, ClusterState state) throws IOException {
         Path file = directory.resolve(SimpleStateMachineStorage.getSnapshotFileName(term, 1));
         write(file, state);

@@ -9,7 +9,10 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A file that takes room in a data directory, and is given up when the disk is full: what the log writes as it ends has room then. */
+/**
+ * A file that reserves disk space in the data directory. The file is deleted when the disk is full, so that the log has
+ * space for its final writes.
+ */
 final class SpareRoom {
     static final String FILE = "spare";
 
@@ -23,9 +26,9 @@ final class SpareRoom {
     }
 
     /**
-     * Takes the room.
+     * Reserves the space.
      *
-     * @throws DataDirectoryException unless there is some beside it
+     * @throws DataDirectoryException if the disk has no free space beyond the reserve
      */
     static SpareRoom take(Path directory) {
         SpareRoom room = new SpareRoom(directory.resolve(FILE));
@@ -37,13 +40,15 @@ final class SpareRoom {
             room.giveUp();
             throw DataDirectoryException.unusable(
                     directory,
-                    "its disk is full, or fails (" + e.getMessage() + ")",
-                    "make room there, then start again",
+                    "its disk is full or failing (" + e.getMessage() + ")", "free up disk space, then start the coordinator again",
                     e);
         }
     }
 
-    /** What the file system says does not count what it keeps for root, so in doubt it is tried. */
+    /**
+     * Checks that the disk has free space. The reported usable space excludes blocks reserved for root, so a low value
+     * is verified with a test write.
+     */
     void requireMore() throws IOException {
         if (file.getParent().toFile().getUsableSpace() < BYTES) {
             Path trial = file.resolveSibling(FILE + ".trial");
@@ -65,12 +70,12 @@ final class SpareRoom {
         }
     }
 
-    /** Gives it up. May be repeated, by any thread. */
+    /** Releases the reserved space. Idempotent and thread-safe. */
     void giveUp() {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.warn("{} cannot be deleted to make room: {}", file, e.getMessage());
+            LOG.warn("Cannot delete {} to free up disk space: {}", file, e.getMessage());
         }
     }
 }

@@ -4,11 +4,13 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * A coordinator with a vote. Ratis connects to a name at the address that it has first heard for it, for as long as the process lives: so a
- * coordinator that comes later, or to another address, has a name that no other address ever had.
+ * A voting member of the Raft group.
  *
- * @param name by which the log knows it: the coordinator's id, or {@code id@host_port}
- * @param address {@code host:port} of its log
+ * <p>Ratis caches the first address that it learns for a name until the process exits. A coordinator that joins later
+ * or changes its address therefore gets a name that has never been used with another address.
+ *
+ * @param name the name in the Raft log: the coordinator's ID, or {@code id@host_port}
+ * @param address the Raft address as {@code host:port}
  */
 public record Voter(String name, String address) {
     private static final Pattern ADDED = Pattern.compile("(.+)@[^@]+_\\d+");
@@ -18,13 +20,13 @@ public record Voter(String name, String address) {
         Objects.requireNonNull(address);
     }
 
-    /** One that joins a group which others have founded. */
+    /** Creates the voter for a coordinator that joins an existing group. */
     public static Voter added(String id, String address) {
-        // Ratis registers beans under this name, which may hold no colon.
+        // Ratis registers JMX beans under this name, so the name must not contain a colon.
         return new Voter(id + "@" + address.replace(':', '_'), address);
     }
 
-    /** Its coordinator. */
+    /** Returns the ID of the coordinator. */
     public String id() {
         return idOf(name);
     }
@@ -34,16 +36,16 @@ public record Voter(String name, String address) {
         return added.matches() ? added.group(1) : name;
     }
 
-    /** As one word. */
+    /** Formats the voter as {@code name=address}. */
     String toText() {
         return name + "=" + address;
     }
 
-    /** What {@link #toText} wrote. */
+    /** Parses the output of {@link #toText}. */
     static Voter ofText(String text) {
         int sign = text.lastIndexOf('=');
         if (sign < 1) {
-            throw new IllegalArgumentException("'" + text + "' is no voter");
+            throw new IllegalArgumentException("'" + text + "' is not a voter in the form name=address");
         }
         return new Voter(text.substring(0, sign), text.substring(sign + 1));
     }

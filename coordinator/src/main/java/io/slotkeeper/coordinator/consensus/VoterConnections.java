@@ -24,16 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the connections open that a follower needs when the leader dies. Ratis opens them with the first request for a vote, which
- * takes half a second in a process that has never done so; and after a peer was away, gRPC tries again later and later.
+ * Keeps a follower's connections to the other voters open, so that an election is fast when the leader dies. Ratis
+ * would open them only with the first vote request, which takes half a second the first time in a process. Also, gRPC
+ * increases its reconnect backoff while a peer is unreachable.
  *
- * <p>Every follower asks every other voter for its vote in advance, as a candidate without any log: nobody grants that, and to be asked
- * changes nothing. A leader has connections of its own. Has one thread.
+ * <p>Every follower periodically requests a pre-vote from every other voter, posing as a candidate with an empty log.
+ * No voter grants that request, and it changes no state. A leader has its own connections. Runs on one dedicated
+ * thread.
  */
 final class VoterConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterConnections.class);
     private static final long EVERY_MILLIS = 2000;
-    /** A peer that is slow to answer is busy; one that stays silent may have vanished with its host. */
+    /**
+     * The number of consecutive timeouts after which a connection is replaced. One slow response means a busy peer, but
+     * repeated timeouts may mean that its host is down.
+     */
     private static final int SILENT_TIMES = 3;
 
     private final RaftServer server;
@@ -41,10 +46,14 @@ final class VoterConnections implements AutoCloseable {
     private final Supplier<List<RaftPeer>> voters;
     private final BooleanSupplier following;
     private final ScheduledExecutorService thread;
-    /** How often in a row a peer has not answered; of this thread only. */
+    /** The number of consecutive timeouts per peer. Accessed only by the keep-alive thread. */
     private final Map<RaftPeerId, Integer> silences = new HashMap<>();
 
-    /** @param following whether a leader is heard, and is another one */
+    /**
+     * Creates the keep-alive without starting it.
+     *
+     * @param following whether another coordinator is known to be the leader
+     */
     VoterConnections(RaftServer server, RaftGroupId group, Supplier<List<RaftPeer>> voters, BooleanSupplier following) {
         this.server = server;
         this.group = group;
@@ -58,11 +67,14 @@ final class VoterConnections implements AutoCloseable {
     }
 
     void open() {
-        // Ends with the thread; nothing is thrown.
+        // The task never throws, and ends when the executor shuts down.
         var unused = thread.scheduleWithFixedDelay(this::askAll, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Replaces the connection to a coordinator, if that one votes. On a thread of its own: closing the old one may take a while. */
+    /**
+     * Replaces the connection to a coordinator if it is a voter. Uses a dedicated thread, because closing the old
+     * connection can take a while.
+     */
     void reconnect(String id) {
         voters.get().stream()
                 .map(RaftPeer::getId)
@@ -73,10 +85,10 @@ final class VoterConnections implements AutoCloseable {
 
     private void replaceConnection(RaftPeerId peer) {
         Blocking.call("reconnect-" + peer, () -> {
-                    server.getServerRpc().handleException(peer, new ConnectException(peer + " was away"), true);
+                    server.getServerRpc().handleException(peer, new ConnectException(peer + " was unreachable"), true);
                     return peer;
                 })
-                .onFailure(e -> LOG.warn("{} could not connect to {} anew.", server.getId(), peer, e));
+                .onFailure(e -> LOG.warn("{} could not reconnect to {}.", server.getId(), peer, e));
     }
 
     private void askAll() {
@@ -88,7 +100,7 @@ final class VoterConnections implements AutoCloseable {
                         .forEach(this::ask);
             }
         } catch (RuntimeException e) {
-            LOG.debug("The other voters could not be asked", e);
+            LOG.debug("Cannot ping the other voters", e);
         }
     }
 
@@ -99,7 +111,7 @@ final class VoterConnections implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (!isLate(e) || silences.merge(peer, 1, Integer::sum) >= SILENT_TIMES) {
                 silences.remove(peer);
-                // The next attempt opens a new connection at once.
+                // Reset the connection, so that the next attempt reconnects without backoff.
                 server.getServerRpc().handleException(peer, e, following.getAsBoolean());
             }
         }

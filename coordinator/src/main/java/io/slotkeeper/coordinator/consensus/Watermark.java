@@ -10,9 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * The highest applied index, so that a log which lost its end is told from one that never had it. Written after every
- * apply and before anyone hears of it, without waiting for the disk: that outlives the process, and after a power loss
- * it may only be too low. For one thread.
+ * Stores the highest applied index, so that a log that has lost its last entries can be distinguished from a log that
+ * never had them.
+ *
+ * <p>The value is written after each record is applied and before any listener is notified. The write is not flushed:
+ * it survives a process crash, and after a power loss the value can only be too low. Not thread-safe.
  */
 final class Watermark implements AutoCloseable {
     static final String FILE = "watermark";

@@ -6,8 +6,11 @@ import java.util.OptionalLong;
 import java.util.Queue;
 
 /**
- * What only tells of decisions: frames, log lines. In order, and at once, but for the milliseconds in which a primary is being replaced: every
- * subscriber that is woken then takes a processor from the promotion, and could only wait for it. On the control loop's context.
+ * Defers output that only reports decisions, such as slot map frames and log lines.
+ *
+ * <p>Output normally runs immediately and in order. It is held back for the few milliseconds in which a primary is
+ * being replaced: a subscriber that is woken then would take CPU time from the promotion, and could only wait for it
+ * anyway. Runs on the control loop's context.
  */
 final class Announcements {
 
@@ -21,7 +24,10 @@ final class Announcements {
         this.longestHoldMillis = longestHoldMillis;
     }
 
-    /** Holds them back until {@link #release()}, or for the longest time, counted from the first call. */
+    /**
+     * Holds back all output until {@link #release()} is called or the maximum hold time has passed since the first
+     * call.
+     */
     void hold() {
         if (timer.isEmpty()) {
             timer = OptionalLong.of(vertx.setTimer(longestHoldMillis, late -> release()));
@@ -35,7 +41,7 @@ final class Announcements {
         }
     }
 
-    /** Makes all that were held back. */
+    /** Runs all output that was held back. */
     void release() {
         timer.ifPresent(vertx::cancelTimer);
         timer = OptionalLong.empty();

@@ -3,13 +3,16 @@ package io.slotkeeper.coordinator.control;
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
-/** How far a coordinator has applied the log: the number of its next history entry, which all coordinators count alike. */
+/**
+ * Measures how far a coordinator has applied the log. The position is the sequence number of the next history event,
+ * which is the same on all coordinators.
+ */
 record AppliedPosition(LongSupplier nextEntry, Patience patience) {
     long now() {
         return nextEntry.getAsLong();
     }
 
-    /** Done when this coordinator is as far as another one was, or after some seconds. */
+    /** Waits until this coordinator has reached the given position, or until a timeout of a few seconds. */
     Future<Long> await(long other) {
         return patience.until(() -> Future.succeededFuture(now()), reached -> reached < other);
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.core.detect.Moment;
 
-/** Reads the clocks for the control loop, which has none. */
+/** Reads the system clocks on behalf of the control loop, which has no clock of its own. */
 final class Clock {
     private Clock() {}
 

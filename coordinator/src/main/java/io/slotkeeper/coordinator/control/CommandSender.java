@@ -13,7 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Sends commands to agents and reports each one's outcome exactly once. Runs on the control loop's context. */
+/**
+ * Sends commands to agents, and reports the outcome of each command exactly once. Runs on the control loop's context.
+ */
 final class CommandSender {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSender.class);
 
@@ -26,7 +28,7 @@ final class CommandSender {
         this.loop = loop;
     }
 
-    /** Whether the outcome of an order is waited for, other than of one to report. May be asked from any thread. */
+    /** Returns whether any command other than {@code REPORT} is in flight. May be called from any thread. */
     boolean isWaiting() {
         return underWay.get() > 0;
     }
@@ -44,12 +46,13 @@ final class CommandSender {
     private void answered(Effect.Send effect, byte[] body) {
         try {
             CommandReply reply = CommandReply.decode(body);
-            // The text of one that was done may be what the node has, with hashes of passwords.
+            // Do not log the text of a successful reply: it may contain the node's configuration, including password
+            // hashes.
             String why = reply.result() == CommandReply.Result.DONE ? "" : reply.text();
             LOG.debug("Command {} to {}: {} {}", reply.commandId(), effect.agent(), reply.result(), why);
             loop.accept(new ControlEvent.ReplyReceived(reply));
         } catch (MalformedEncodingException e) {
-            LOG.error("Agent {} answered {} with bytes that are no reply", effect.agent(), effect.command(), e);
+            LOG.error("Agent {} sent a malformed reply to {}", effect.agent(), effect.command(), e);
             loop.accept(new ControlEvent.CommandLost(effect.command().id(), true));
         }
     }
@@ -57,10 +60,10 @@ final class CommandSender {
     private void lost(Effect.Send effect, Throwable cause) {
         boolean delivered = !LineException.isUndelivered(cause);
         OrderType type = effect.command().order().type();
-        // The history does not tell an agent that is late from a connection that broke. Reports are asked for again and
-        // again.
+        // Log the cause, because the history does not distinguish a slow agent from a broken connection. REPORT
+        // commands repeat constantly, so they stay at DEBUG.
         LOG.atLevel(delivered && type != OrderType.REPORT ? Level.INFO : Level.DEBUG)
-                .log("Order {} to {} is lost: {}", type, effect.agent(), cause.getMessage());
+                .log("Command {} to {} got no reply: {}", type, effect.agent(), cause.getMessage());
         loop.accept(new ControlEvent.CommandLost(effect.command().id(), delivered));
     }
 }

@@ -33,8 +33,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The deciding part of a coordinator: the control loop, its shell and what the interfaces ask of it. Create it first, give
- * its {@link #listener()} to the log, then start it. Methods may be called from any thread.
+ * The decision-making component of a coordinator. It runs the control loop and implements the operations that the
+ * public interfaces call.
+ *
+ * <p>Create the instance first, pass its {@link #listener()} to the log, and then start it. Methods may be called from
+ * any thread.
  */
 public final class Control implements CoordinatorOperations {
     private final String id;
@@ -56,11 +59,12 @@ public final class Control implements CoordinatorOperations {
     private Patience patience;
 
     /**
-     * Decides nothing yet.
+     * Creates the component without starting the control loop.
      *
-     * @param id of this coordinator
-     * @param level of the records that the log may hold, see {@link io.slotkeeper.core.record.RecordType}
-     * @param drills which faults it makes on purpose, or has its agents make, when asked
+     * @param id the ID of this coordinator
+     * @param level the highest feature level of records that may be written to the log, see
+     *     {@link io.slotkeeper.core.record.RecordType}
+     * @param drills the faults that this coordinator or its agents may inject on request
      */
     public Control(String id, int level, ControlOptions options, DrillPermission drills, MeterRegistry registry) {
         this.id = id;
@@ -70,12 +74,15 @@ public final class Control implements CoordinatorOperations {
         this.metrics = new ControlMetrics(registry);
     }
 
-    /** Hears the log, from its very first word. */
+    /** Returns the listener for the log. It buffers events that arrive before the start. */
     public ConsensusLog.Listener listener() {
         return new LogEvents(inbox, this::heard);
     }
 
-    /** What is replayed at the start comes before this coordinator leads, and is no news. */
+    /**
+     * Processes an event of the log. Records replayed at startup arrive before this coordinator is the leader, and are
+     * not logged again.
+     */
     private void heard(ControlEvent event) {
         verticle.step(event);
         if (verticle.leading() || !busShared) {
@@ -88,7 +95,7 @@ public final class Control implements CoordinatorOperations {
         }
     }
 
-    /** Begins to decide. */
+    /** Starts the control loop. */
     public Future<Void> start(ClusterBus bus, ConsensusLog consensus, SlotMapPublisher publisher) {
         log = consensus;
         busShared = bus.isEventBusShared();
@@ -105,7 +112,7 @@ public final class Control implements CoordinatorOperations {
                 watch(bus, member.name());
             }
         });
-        // What follows the start belongs on the process's event loops.
+        // Complete on the process's regular event loops, where the rest of the startup must run.
         return Future.fromCompletionStage(
                         bus.carrier().deployVerticle(verticle).toCompletionStage(),
                         bus.vertx().getOrCreateContext())
@@ -121,14 +128,17 @@ public final class Control implements CoordinatorOperations {
         return log.voters().stream().map(Voter::id).collect(Collectors.toSet());
     }
 
-    /** Whoever comes back is connected with at once, also one that was not in the group at the start. */
+    /**
+     * Reconnects immediately whenever the coordinator becomes reachable again. This also covers coordinators that
+     * joined the group after the start.
+     */
     private void watch(ClusterBus bus, String coordinator) {
         if (!coordinator.equals(id) && watched.add(coordinator)) {
             bus.lines().watch(AddressNames.term(coordinator), () -> log.reconnect(coordinator));
         }
     }
 
-    /** Takes nothing in any more. To be called before the event bus is closed. */
+    /** Stops processing events. Must be called before the event bus is closed. */
     public Future<Void> stop() {
         inbox.close();
         return undeploy.get();
@@ -140,17 +150,20 @@ public final class Control implements CoordinatorOperations {
         }
     }
 
-    /** A version of the slot map has reached its subscribers. */
+    /** Records that a version of the slot map has been sent to all subscribers. */
     public void published(long version, long micros) {
         inbox.put(() -> verticle.published(version, micros));
     }
 
-    /** Whether what is published now is news of this coordinator's own term, and no replay of the log. */
+    /**
+     * Returns whether the control loop is the leader. If so, published changes belong to its own term and are not a
+     * replay of the log.
+     */
     public boolean leads() {
         return verticle.leading();
     }
 
-    /** Whether agents are at work on its orders. Only after the start. */
+    /** Returns whether agents are executing commands of this coordinator. Call it only after the start. */
     public boolean isOrdering() {
         return verticle.isOrdering();
     }
@@ -187,9 +200,9 @@ public final class Control implements CoordinatorOperations {
         ends.listen(listener);
     }
 
-    /** A drill is not repeated for a leader that is being elected: the cluster is not healthy then. */
+    /** Retries during a leader election, except for drills: the cluster is not healthy during an election. */
     @Override
-    @SuppressWarnings("unchecked") // what comes of a request, and a refusal, are results of its kind
+    @SuppressWarnings("unchecked") // the result of a request and a refusal both have the request's result type
     public <A extends Result> Future<A> ask(Request<A> request) {
         return (Future<A>)
                 (request instanceof DrillRequest
@@ -197,7 +210,7 @@ public final class Control implements CoordinatorOperations {
                         : patience.until(() -> atLeader(request), Control::lacksLeader));
     }
 
-    /** Nothing was done, and the next leader may be there in a moment. */
+    /** Returns whether the request was refused for lack of a leader. Nothing was done then, so a retry is safe. */
     private static boolean lacksLeader(Result result) {
         return result instanceof Result.Refused refused && refused.code() == RefusalCode.NOT_LEADER;
     }
@@ -218,7 +231,7 @@ public final class Control implements CoordinatorOperations {
                 .orElseGet(() -> onLoop(() -> verticle.ask(request)));
     }
 
-    /** Runs on the control loop's context, and completes on the caller's when it has one. */
+    /** Runs work on the control loop's context. The future completes on the caller's context, if the caller has one. */
     private <T> Future<T> onLoop(Supplier<Future<T>> work) {
         Promise<T> promise = Promise.promise();
         Context caller = Vertx.currentContext();

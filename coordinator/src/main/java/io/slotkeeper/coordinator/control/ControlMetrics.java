@@ -17,20 +17,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What deciding reports to Micrometer. Names as Prometheus shows them:
+ * The Micrometer metrics of the control loop. The main ones, with their Prometheus names:
  *
  * <pre>
- * slotkeeper_promotions_total{cause,outcome}        finished elections
- * slotkeeper_promotion_phase_seconds{phase}         detect, commit, promote, blocked, publish
- * slotkeeper_raft_commit_seconds                    from a proposal to its application
- * slotkeeper_notes_total{code}                      diagnoses and decisions not to act
- * slotkeeper_event_loop_lag_seconds                 delay of the control loop's last tick
- * slotkeeper_heartbeat_age_seconds{agent}           age of the newest report
- * slotkeeper_replication_lag_bytes{shard}           largest lag among a shard's replicas, -1 when unknown
- * slotkeeper_lease_seconds{shard}                   how long the leases of a shard's primary last
- * slotkeeper_leader                                 1 on the leader
- * slotkeeper_ready                                  1 while the primary of every slot takes writes
- * slotkeeper_finding{shard,code}                    1 while a diagnosis holds
+ * slotkeeper_promotions_total{cause,outcome}    completed failovers and switchovers
+ * slotkeeper_promotion_phase_seconds{phase}     duration of detect, commit, promote, blocked and publish
+ * slotkeeper_raft_commit_seconds                time from proposing a record to applying it
+ * slotkeeper_notes_total{code}                  diagnoses, and decisions not to act
+ * slotkeeper_event_loop_lag_seconds             delay of the control loop's last tick
+ * slotkeeper_heartbeat_age_seconds{agent}       age of an agent's latest heartbeat
+ * slotkeeper_replication_lag_bytes{shard}       largest replication lag in a shard, -1 if unknown
+ * slotkeeper_lease_seconds{shard}               lease duration of a shard's primary
+ * slotkeeper_leader                             1 on the leader
+ * slotkeeper_ready                              1 while every slot has a primary that accepts writes
+ * slotkeeper_finding{shard,code}                1 while a finding is active
  * </pre>
  */
 final class ControlMetrics {
@@ -52,31 +52,31 @@ final class ControlMetrics {
 
     ControlMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.commit = timer("slotkeeper.raft.commit", "from a proposal to its application", Tags.empty());
+        this.commit = timer("slotkeeper.raft.commit", "time from proposing a Raft record to applying it", Tags.empty());
         Gauge.builder("slotkeeper.event.loop.lag.seconds", loopLagMillis, lag -> lag.get() / 1000.0)
                 .description("delay of the control loop's last tick")
                 .register(registry);
         Gauge.builder("slotkeeper.leader", leader, AtomicLong::get)
-                .description("1 when this coordinator leads")
+                .description("1 if this coordinator is the leader")
                 .register(registry);
         Gauge.builder("slotkeeper.ready", ready, AtomicLong::get)
-                .description("1 while the primary of every slot takes writes")
+                .description("1 while every slot has a primary that accepts writes")
                 .register(registry);
-        findings = gauge("slotkeeper.finding", "1 while a diagnosis holds");
-        heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the newest report of an agent");
+        findings = gauge("slotkeeper.finding", "1 while the finding with this reason code is active");
+        heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the latest heartbeat of an agent");
         replicationLags = gauge(
                 "slotkeeper.replication.lag.bytes",
                 "largest replication lag among the replicas of a shard, -1 when unknown");
-        leases = gauge("slotkeeper.lease.seconds", "how long the leases of a shard's primary last");
-        operationKeys = gauge("slotkeeper.operation.keys", "keys of the slots that the operation under way moves");
-        operationRates = gauge("slotkeeper.operation.keys.per.second", "how fast the operation under way moves keys");
+        leases = gauge("slotkeeper.lease.seconds", "lease duration of the primary of a shard");
+        operationKeys = gauge("slotkeeper.operation.keys", "estimated total number of keys that the running operation migrates");
+        operationRates = gauge("slotkeeper.operation.keys.per.second", "keys per second that the running operation migrates");
         operationBytes =
-                gauge("slotkeeper.operation.bytes.per.second", "how fast the operation under way moves memory");
-        operationMovedKeys = gauge("slotkeeper.operation.moved.keys", "keys that the operation under way has moved");
+                gauge("slotkeeper.operation.bytes.per.second", "bytes of memory per second that the running operation migrates");
+        operationMovedKeys = gauge("slotkeeper.operation.moved.keys", "keys that the running operation has migrated so far");
         operationMovedBytes =
-                gauge("slotkeeper.operation.moved.bytes", "memory of the keys that the operation under way has moved");
+                gauge("slotkeeper.operation.moved.bytes", "memory size of the keys that the running operation has migrated so far");
         operationLeft =
-                gauge("slotkeeper.operation.left.seconds", "until the operation under way has ended, -1 when unknown");
+                gauge("slotkeeper.operation.left.seconds", "estimated time until the running operation completes, -1 when unknown");
     }
 
     private GaugeSeries gauge(String name, String description) {
@@ -114,13 +114,13 @@ final class ControlMetrics {
     }
 
     void noted(String code) {
-        count("slotkeeper.notes", "diagnoses, and decisions not to act", Tags.of("code", code));
+        count("slotkeeper.notes", "diagnoses and decisions not to act, by reason code", Tags.of("code", code));
     }
 
     void promoted(Effect.Promoted promotion) {
         count(
                 "slotkeeper.promotions",
-                "finished elections",
+                "completed failovers and switchovers, by cause and outcome",
                 Tags.of("cause", promotion.cause(), "outcome", promotion.outcome()));
         promotion.phases().forEach((name, value) -> {
             if (name.endsWith("Micros")) {
@@ -130,11 +130,11 @@ final class ControlMetrics {
     }
 
     void phase(String name, long micros) {
-        timer("slotkeeper.promotion.phase", "duration of a phase of a promotion", Tags.of("phase", name))
+        timer("slotkeeper.promotion.phase", "duration of each phase of a failover or switchover", Tags.of("phase", name))
                 .record(micros, TimeUnit.MICROSECONDS);
     }
 
-    /** Takes the gauges over from an overview. */
+    /** Updates the gauges from a cluster overview. */
     void observe(ClusterOverview overview) {
         ready.set(overview.ready() ? 1 : 0);
         findings.set(findings(overview), labels -> labels, labels -> 1);

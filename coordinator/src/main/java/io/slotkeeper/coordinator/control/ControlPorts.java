@@ -9,16 +9,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What the control loop's shell talks to.
+ * The dependencies through which {@link ControlVerticle} performs I/O.
  *
- * @param id of this coordinator
- * @param peers ids of all coordinators of the group now, this one included
- * @param level of the records that the log may hold as far as this coordinator is concerned, see {@link io.slotkeeper.core.record.RecordType}
- * @param lines to agents and other coordinators
- * @param inbox brings work from other threads to the loop's context
- * @param log where decisions are committed
- * @param publisher gets every change of the slot map
- * @param states gets every new state, on the loop's context
+ * @param id the ID of this coordinator
+ * @param peers supplies the IDs of all current coordinators of the group, including this coordinator
+ * @param level the highest feature level of records that this coordinator allows in the log, see
+ *     {@link io.slotkeeper.core.record.RecordType}
+ * @param lines the connections to agents and other coordinators
+ * @param inbox passes work from other threads to the control loop's context
+ * @param log the log to which decisions are committed
+ * @param publisher receives every change of the slot map
+ * @param states receives every new state, on the control loop's context
  */
 record ControlPorts(
         String id,

@@ -28,25 +28,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shell around the control loop: feeds it events, one at a time on the event loop of the lines, and carries out its effects.
+ * Runs the control loop: passes events to it one at a time, and executes the effects that it returns. Runs on the same
+ * event loop as the connections to the agents.
  *
  * <pre>
  * heartbeats        ─┐                       ┌─ propose → consensus log
  * log, membership   ─┼→ ControlLoop.step() ──┼─ send    → agents
- * ticks, requests   ─┘                       └─ answer, note, probe, metrics
+ * ticks, requests   ─┘                       └─ responses, log lines, probes, metrics
  * </pre>
  */
 final class ControlVerticle extends VerticleBase implements Effect.Handler {
-    /** Rhythm of ticks in milliseconds, the same as that of heartbeats. */
+    /** The tick interval in milliseconds, which equals the heartbeat interval. */
     private static final long TICK_MILLIS = 100;
 
-    /** Two ticks are due. */
+    /** The control loop counts as behind when two ticks are due. */
     private static final long BEHIND_NANOS = 2 * TICK_MILLIS * 1_000_000;
 
-    /** A promotion that takes longer waits for something else than a processor. */
+    /**
+     * The maximum time that frames are held back for a promotion. A promotion that takes longer is not waiting for the
+     * CPU.
+     */
     private static final long PROMOTION_MILLIS = 30;
 
-    /** By then clients have turned to the new primary, too. */
+    /**
+     * The maximum time that log lines and metrics are held back. By then clients have also switched to the new primary.
+     */
     private static final long RECOVERY_MILLIS = 60;
 
     private static final int TICKS_PER_OBSERVATION = 10;
@@ -108,7 +114,10 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         }
     }
 
-    /** Of the heartbeats that piled up while this process was not run, only the newest of each agent counts. */
+    /**
+     * Coalesces the heartbeats that piled up while this process was stalled. Only the newest heartbeat of each agent is
+     * processed.
+     */
     private void catchUp(Heartbeat heartbeat) {
         if (backlog.isEmpty()) {
             context.runOnContext(v -> {
@@ -139,7 +148,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         }
     }
 
-    /** Takes in one event. Only on this verticle's context. */
+    /** Processes one event. Must be called on this verticle's context. */
     void step(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipGained gained) {
             term = gained.term();
@@ -148,7 +157,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
             leads(false);
         }
         List<Effect> effects = loop.step(event, Clock.now());
-        // What others wait for goes out before what only tells of it.
+        // Proposals and commands go first, because other processes wait for them. Effects that only report come
+        // afterwards.
         perform(effects, true);
         frames.make(() -> publishChange(event));
         if (endsElection(event)) {
@@ -179,7 +189,10 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         return effect instanceof Effect.Propose || effect instanceof Effect.Send;
     }
 
-    /** One effect that fails must not take the others with it, and the loop must not wait for it for ever. */
+    /**
+     * Executes one effect. A failure must not affect the other effects, and is reported to the control loop so that the
+     * loop does not wait forever.
+     */
     private void perform(Effect effect) {
         try {
             effect.accept(this);
@@ -197,11 +210,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         ports.inbox().put(() -> step(event));
     }
 
-    private void leads(boolean leads) {
+    private void leads(boolean isLeader) {
         announceAll();
-        leading = leads;
-        metrics.leads(leads);
-        NoteLog.leadership(leads, term);
+        leading = isLeader;
+        metrics.leads(isLeader);
+        NoteLog.leadership(isLeader, term);
     }
 
     private void publishChange(ControlEvent event) {
@@ -226,12 +239,13 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         ports.publisher().replaced(state.map());
     }
 
-    /** A version has reached its subscribers. */
+    /** Records that a version of the slot map has been sent to all subscribers. */
     void published(long version, long micros) {
         PrimaryActivated activated = unpublished.remove(version);
         if (activated != null) {
             notes.make(() -> metrics.phase("publish", micros));
-            // One more commit, only for the history: not while clients turn to the new primary.
+            // This causes one more commit, only for the history. Delay it until clients have switched to the new
+            // primary.
             vertx.setTimer(
                     RECOVERY_MILLIS,
                     timer -> step(new ControlEvent.Published(activated.shard(), activated.epoch(), micros)));
@@ -239,14 +253,14 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     /**
-     * Whether it leads, as of the last event taken in. At the start the log runs ahead of the events: it may lead while what
-     * was applied long ago is still to be taken in. May be asked from any thread.
+     * Returns whether this coordinator is the leader as of the last processed event. At startup the log runs ahead of
+     * the events: the log may already be the leader while old records are still queued. May be called from any thread.
      */
     boolean leading() {
         return leading;
     }
 
-    /** May be asked from any thread. */
+    /** Returns whether any command is in flight. May be called from any thread. */
     boolean isOrdering() {
         return commands.isWaiting();
     }
@@ -261,7 +275,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         return loop.progress(Clock.now());
     }
 
-    /** Asks the control loop. Only on this verticle's context. */
+    /** Submits a request to the control loop. Must be called on this verticle's context. */
     Future<Result> ask(Request<?> request) {
         long id = nextRequest++;
         Future<Result> answer = requests.await(id);
@@ -271,7 +285,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void answer(Effect.Answer effect) {
-        // Who has an answer finds the map that it speaks of.
+        // Publish first, so that a client that has the response also sees the slot map that it refers to.
         announceAll();
         if (requests.answer(effect.requestId(), effect.result())) {
             leaderDrill.make(vertx, effect.result(), ports.log());
@@ -320,7 +334,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         });
     }
 
-    /** For the log and the metrics, with the state of now. */
+    /** Defers an update of the log and the metrics, capturing the current state. */
     private void record(Consumer<ClusterState> recording) {
         ClusterState state = loop.state();
         notes.make(() -> recording.accept(state));

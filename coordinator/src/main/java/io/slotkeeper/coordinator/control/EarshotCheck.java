@@ -13,7 +13,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The shell around {@link Earshot}: asks the others how many agents they hear, and hands the leadership over. Runs on the control loop's context. */
+/**
+ * Performs the I/O for {@link Earshot}: asks the other coordinators how many agents they receive heartbeats from, and
+ * transfers the leadership to a better-connected coordinator. Runs on the control loop's context.
+ */
 final class EarshotCheck {
     private static final Logger LOG = LoggerFactory.getLogger(EarshotCheck.class);
     private static final long TIMEOUT_MILLIS = 500;
@@ -27,7 +30,7 @@ final class EarshotCheck {
         this.ports = ports;
     }
 
-    /** Tells whoever asks. */
+    /** Starts answering other coordinators with the number of agents that this coordinator receives heartbeats from. */
     void serve() {
         ports.lines()
                 .answer(
@@ -36,7 +39,7 @@ final class EarshotCheck {
                                 Future.succeededFuture(Integer.toString(heard).getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** Once a second. */
+    /** Runs one round of the check. Called once per second. */
     void observe(ClusterOverview overview, boolean leading) {
         List<NodeStatus> members = overview.nodes().stream()
                 .filter(node -> node.shard().isPresent())
@@ -64,13 +67,12 @@ final class EarshotCheck {
 
     private void giveWay(String heir, int heardThere, int agents) {
         LOG.warn(
-                "This leader hears {} of {} agents, and {} hears {}: it hands the leadership over. Look at the network between"
-                        + " this host and the agents.",
+                "This leader receives heartbeats from only {} of {} agents, but {} receives them from {}. Transferring the leadership." + " Check the network between this host and the agents.",
                 heard,
                 agents,
                 heir,
                 heardThere);
-        Blocking.call("give-way", () -> ports.log().handOverTo(heir))
-                .onFailure(e -> LOG.warn("The leadership could not be handed to {}", heir, e));
+        Blocking.call("transfer-leadership", () -> ports.log().handOverTo(heir))
+                .onFailure(e -> LOG.warn("Could not transfer the leadership to {}", heir, e));
     }
 }

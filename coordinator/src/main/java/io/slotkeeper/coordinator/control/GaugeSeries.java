@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Gauges of one name whose labels come and go. One stays registered while its value changes: to replace it, as {@link MultiGauge} does by
- * itself, takes time, and a scrape in that moment misses it. Set by one thread, read by any.
+ * A set of gauges that share a name and whose label sets change over time. A gauge stays registered when its value
+ * changes. {@link MultiGauge} would replace the gauge instead, which takes time, and a scrape at that moment would miss
+ * it. Written by one thread and read by any thread.
  */
 final class GaugeSeries {
     private final MultiGauge gauges;
@@ -21,7 +22,7 @@ final class GaugeSeries {
         this.gauges = MultiGauge.builder(name).description(description).register(registry);
     }
 
-    /** From now on there is one for each item; of items with the same labels the last counts. */
+    /** Replaces the gauges with one gauge per item. If several items have the same labels, the last item wins. */
     <T> void set(List<T> items, Function<T, Tags> labels, ToDoubleFunction<T> value) {
         Map<Tags, Double> next = new HashMap<>();
         items.forEach(item -> next.put(labels.apply(item), value.applyAsDouble(item)));

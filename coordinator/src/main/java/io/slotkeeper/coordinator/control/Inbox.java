@@ -5,9 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Hands work to a context in the order in which it came, and keeps what comes before there is a context: the log starts
- * beside the event bus, not after it. What comes after the end is dropped: the log stops after the event bus, and tells of
- * the end of its leadership. Safe for any thread.
+ * Passes work to a Vert.x context in arrival order. Thread-safe.
+ *
+ * <p>Work that arrives before a context is attached is buffered, because the log starts in parallel with the event bus.
+ * Work that arrives after closing is dropped, because the log stops after the event bus and still reports its loss of
+ * leadership.
  */
 final class Inbox {
     private final Queue<Runnable> early = new ArrayDeque<>();

@@ -7,16 +7,16 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a coordinator answers at {@link AddressNames#term}.
+ * A coordinator's reply to a request at {@link AddressNames#term}.
  *
- * @param term that it knows
- * @param level its {@link FeatureLevel}
+ * @param term the highest Raft term that the coordinator knows
+ * @param level the coordinator's {@link FeatureLevel}
  */
 public record KnownTerm(long term, int level) {
-    /** A coordinator of 0.2.0 omits its level if the question is empty. */
+    /** The request body. It must not be empty, because a coordinator of release 0.2.0 then omits its level. */
     private static final byte[] QUESTION = "level".getBytes(StandardCharsets.US_ASCII);
 
-    /** Asks a coordinator; fails when it does not answer in time. */
+    /** Queries a coordinator. The future fails if the coordinator does not reply in time. */
     public static Future<KnownTerm> ask(Lines lines, String coordinator, long timeoutMillis) {
         return lines.ask(AddressNames.term(coordinator), QUESTION, timeoutMillis)
                 .map(KnownTerm::of);

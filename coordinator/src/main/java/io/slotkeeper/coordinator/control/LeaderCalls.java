@@ -14,18 +14,18 @@ import io.slotkeeper.core.reshard.OperationRequests;
 import io.vertx.core.Future;
 import java.util.function.Function;
 
-/** Carries requests from a follower to the leader, and the answers back. */
+/** Forwards requests from a follower to the leader, and returns the leader's responses. */
 record LeaderCalls(Lines lines, AppliedPosition progress) {
     private static final long MARGIN_MILLIS = 5000;
     private static final long LASTS_MILLIS = 5000;
     private static final String PROGRESS = "progress";
 
-    /** Where a coordinator takes one kind of request. */
+    /** Returns the address at which a coordinator accepts one kind of request. */
     static String address(String coordinator, String name) {
         return "slotkeeper.internal.coordinator." + coordinator + "." + name;
     }
 
-    /** Takes requests that other coordinators forward to this one. */
+    /** Starts accepting requests that other coordinators forward to this coordinator. */
     void serve(String self, Function<Request<?>, Future<? extends Result>> answer) {
         for (RequestForm form : RequestForm.values()) {
             lines.answer(
@@ -35,8 +35,10 @@ record LeaderCalls(Lines lines, AppliedPosition progress) {
     }
 
     /**
-     * Asks the leader; an answer that does not come is one too. One that comes can overtake the records that it tells of, and whoever asks
-     * here next must find what they have changed: it is held back until they are applied.
+     * Forwards a request to the leader. A missing response is converted to a refusal.
+     *
+     * <p>A response can arrive before the records that it refers to. It is held back until those records are applied
+     * here, so that the client's next read sees the change.
      */
     Future<Result> forward(String leader, Request<?> request) {
         RequestForm form = RequestForm.of(request);
@@ -50,10 +52,10 @@ record LeaderCalls(Lines lines, AppliedPosition progress) {
                         : new Result.Refused(
                                 RefusalCode.OUTCOME_UNKNOWN,
                                 "the leader " + leader
-                                        + " did not answer; look at the status before repeating the request"));
+                                        + " did not answer; check the status before repeating the request"));
     }
 
-    /** How long the leader may work on it. */
+    /** Returns how long the leader may take to process the request. */
     private static long lastsMillis(Request<?> request) {
         if (request instanceof PromotionRequest promotion) {
             return promotion.timeoutMillis();

@@ -14,16 +14,19 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a coordinator has to do with drills itself: it may refuse them, and it is the one that a drill of the leader hits. */
+/**
+ * Handles the coordinator's own part of drills: refuses drills that are not allowed, and injects the faults that target
+ * the leader.
+ */
 record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permission) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDrill.class);
     private static final int SMALLEST_GROUP = 3;
-    /** The answer should get through first. */
+    /** The delay before the process exits, so that the response is sent first. */
     private static final long LAST_WORDS_MILLIS = 200;
-    /** What a shell says of a process that died of SIGKILL. */
+    /** The exit code that a shell reports for a process killed by SIGKILL. */
     private static final int EXIT_CODE = 137;
 
-    /** Why this coordinator, when it leads, does not even pass a request on, if so. */
+    /** Returns the refusal if this leader must not pass the drill to the control loop. */
     Optional<Result> refusal(DrillRequest request) {
         return permission
                 .refusal(request.fault(), "coordinator " + id)
@@ -37,8 +40,7 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
         return leaderless
                 ? Optional.of(refused(
                         RefusalCode.DRILL_NOT_POSSIBLE,
-                        "there is one coordinator only, and nobody could lead in its place; this drill takes a group of"
-                                + " " + SMALLEST_GROUP))
+                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of" + " " + SMALLEST_GROUP))
                 : Optional.empty();
     }
 
@@ -46,16 +48,16 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
         return new Result.Refused(code, text);
     }
 
-    /** Makes the leader's own part of a drill that has been answered; nothing for any other. */
+    /** Injects the fault of an accepted drill that targets the leader. Does nothing for any other result. */
     void make(Vertx vertx, Result result, ConsensusLog log) {
         if (!(result instanceof DrillResult.Begun begun) || begun.dryRun()) {
             return;
         }
         if (begun.fault() == DrillFault.HAND_OVER) {
             Blocking.call("drill-hand-over", log::handOver)
-                    .onFailure(e -> LOG.error("The leadership could not be handed over", e));
+                    .onFailure(e -> LOG.error("The drill could not transfer the leadership", e));
         } else if (begun.fault() == DrillFault.KILL_LEADER) {
-            LOG.warn("Coordinator {} ends itself, as a drill asks for", id);
+            LOG.warn("Coordinator {} is exiting because of a kill-leader drill", id);
             vertx.setTimer(LAST_WORDS_MILLIS, timer -> Runtime.getRuntime().halt(EXIT_CODE));
         }
     }

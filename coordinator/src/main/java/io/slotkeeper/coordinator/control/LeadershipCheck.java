@@ -17,10 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leadership confirmed: a majority of the coordinators, this one included, must say that it knows no higher term. A
- * linearizable read of Ratis is no such confirmation (docs/design/leases.md). A leader that most of the others have deposed, or that hears
- * no majority, gives the leadership up: Ratis would keep it for as long as it has proposals to work on. Runs on the control
- * loop's context.
+ * Confirms that this coordinator is still the leader: a quorum, including this coordinator, must report that it knows
+ * no higher term. A linearizable read in Ratis does not give this guarantee (see docs/design/leases.md).
+ *
+ * <p>The leader steps down if most other coordinators know a higher term, or if it cannot reach a quorum. Ratis would
+ * keep the leadership for as long as it has proposals to process. Runs on the control loop's context.
  */
 final class LeadershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipCheck.class);
@@ -32,7 +33,7 @@ final class LeadershipCheck {
     private final int level;
     private final Supplier<Set<String>> group;
     private final Consumer<ControlEvent> loop;
-    /** The feature levels that the others have announced. */
+    /** The feature levels that the other coordinators have reported, by ID. */
     private final Map<String, Integer> levels = new HashMap<>();
 
     LeadershipCheck(Lines lines, ControlPorts ports, Consumer<ControlEvent> loop) {
@@ -44,13 +45,13 @@ final class LeadershipCheck {
         this.loop = loop;
     }
 
-    /** Answers with this coordinator's term and feature level. */
+    /** Starts answering other coordinators with this coordinator's term and feature level. */
     void serve() {
         lines.answer(
                 AddressNames.term(self), question -> Future.succeededFuture(new KnownTerm(log.term(), level).encode()));
     }
 
-    /** Asks now; the outcome is told exactly once. */
+    /** Queries the other coordinators, and reports the outcome to the control loop exactly once. */
     void confirm(Effect.ConfirmLeadership effect) {
         if (!log.isLeader() || log.term() != effect.term()) {
             loop.accept(new ControlEvent.LeadershipDoubted(effect.round()));
@@ -80,14 +81,14 @@ final class LeadershipCheck {
                 .reduce(level, Math::min);
     }
 
-    /** What another coordinator says of the leadership. */
+    /** Another coordinator's verdict on this leadership. */
     private enum Answer {
         CONFIRMS,
         DEPOSES,
         NONE
     }
 
-    /** Counts until it is clear. */
+    /** Counts the replies of one round until the outcome is decided. */
     private final class Count {
         private final Effect.ConfirmLeadership effect;
         private final List<String> others;
@@ -118,15 +119,18 @@ final class LeadershipCheck {
             }
         }
 
-        /** Silence alone may be the fault of the lines; the log knows whether it is alone. */
+        /**
+         * Steps down if the leadership is lost. Missing replies alone may be caused by the message connections, so the
+         * Raft log must confirm the isolation.
+         */
         private void resignIfOver() {
             if (log.isLeader() && log.term() == effect.term() && (2 * higher >= group || log.isIsolated())) {
                 LOG.warn(
-                        "The leadership of term {} is given up: {}",
+                        "Stepping down as the leader of term {}: {}",
                         effect.term(),
                         2 * higher >= group
-                                ? "most of the others know a higher term"
-                                : "a majority of the coordinators does not answer");
+                                ? "most other coordinators know a higher term"
+                                : "a quorum of the coordinators is unreachable");
                 log.resign();
             }
         }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Asks the leader how the operation that is under way gets on. Unlike {@link LeaderCalls} it does not wait for the log: a
- * figure that is a moment ahead of it harms nobody, and people watch it.
+ * Fetches the progress of the running operation from the leader. Unlike {@link LeaderCalls}, this class does not wait
+ * for the log to catch up: the numbers are only displayed, and being slightly ahead of the log is harmless.
  */
 record LiveProgressCalls(Lines lines) {
     private static final long TIMEOUT_MILLIS = 500;
@@ -20,14 +20,17 @@ record LiveProgressCalls(Lines lines) {
         return LeaderCalls.address(coordinator, "progress");
     }
 
-    /** Tells other coordinators. */
+    /** Starts answering progress requests from other coordinators. */
     void serve(String self, Supplier<Future<Optional<LiveProgress>>> answer) {
         lines.answer(address(self), question -> answer.get()
                 .map(live -> live.map(LiveProgressCalls::write).orElseGet(JsonObject::new))
                 .map(JsonMessage::encode));
     }
 
-    /** What the leader says, empty when nothing is under way; fails when it does not answer within half a second. */
+    /**
+     * Returns the leader's progress, or empty if no operation is running. The future fails if the leader does not reply
+     * within 500 ms.
+     */
     Future<Optional<LiveProgress>> ask(String leader) {
         return lines.ask(address(leader), NOTHING, TIMEOUT_MILLIS)
                 .map(JsonMessage::decode)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Turns what the log says into events for the control loop. Called on the log's threads. */
+/** Converts the callbacks of the consensus log to events for the control loop. Called on the log's threads. */
 record LogEvents(Inbox inbox, Consumer<ControlEvent> loop) implements ConsensusLog.Listener {
     @Override
     public void applied(long index, SlotMapRecord record, ApplyOutcome outcome) {

@@ -7,7 +7,7 @@ import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Vertx;
 import java.util.function.Consumer;
 
-/** Asks who answers at a node's address. */
+/** Probes a node's address to find out which server, if any, responds there. */
 final class NodeProber {
     private final RedisPing knock;
     private final RunIdProbe runIds;

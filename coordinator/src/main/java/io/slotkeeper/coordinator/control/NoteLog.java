@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** Writes what the control loop has to tell people to the log, with cluster, shard and version in the MDC. */
+/** Writes the control loop's events to the application log, with cluster, shard and version in the MDC. */
 final class NoteLog {
     private static final Logger LOG = LoggerFactory.getLogger("io.slotkeeper.control");
 
@@ -40,7 +40,10 @@ final class NoteLog {
                         promotion.phases()));
     }
 
-    /** Operations and leases tell their course to the history by themselves. */
+    /**
+     * Logs state changes of operations and leases. These records write their own history events, so no separate effect
+     * logs them.
+     */
     static void write(SlotMapRecord applied, ClusterState after) {
         if (applied instanceof OperationChanged change) {
             writeCourse(change, after);
@@ -61,7 +64,7 @@ final class NoteLog {
     static void leadership(boolean gained, long term) {
         within(
                 Map.of("term", Long.toString(term)),
-                () -> LOG.info(gained ? "This coordinator leads in term {}." : "Leadership of term {} is over.", term));
+                () -> LOG.info(gained ? "This coordinator is the leader in term {}." : "Leadership of term {} is over.", term));
     }
 
     private static String version(ClusterState state) {

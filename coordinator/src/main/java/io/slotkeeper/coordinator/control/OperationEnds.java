@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Tells of operations that end. Listeners may be added from any thread. */
+/** Notifies listeners when an operation ends. Listeners may be added from any thread. */
 final class OperationEnds {
     private final List<Consumer<Operation>> listeners = new CopyOnWriteArrayList<>();
 
@@ -16,7 +16,7 @@ final class OperationEnds {
         listeners.add(listener);
     }
 
-    /** Takes in what the log has said. */
+    /** Notifies the listeners if this log event ends an operation. */
     void heard(ControlEvent event) {
         ended(event).ifPresent(operation -> listeners.forEach(listener -> listener.accept(operation)));
     }

@@ -7,15 +7,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Asks again for as long as an election takes: what certainly did nothing for want of a leader, or has not come through the log yet. */
+/**
+ * Retries an attempt for about as long as a leader election takes. Used for requests that were refused for lack of a
+ * leader, and for waiting until a record has been replicated.
+ */
 record Patience(Vertx vertx) {
     private static final long PAUSE_MILLIS = 50;
     private static final long WITHIN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * Attempts until the result is another one, or three seconds have passed. Completes on the context of the last attempt.
+     * Repeats the attempt until its result is not retryable, or until three seconds have passed. The future completes
+     * on the context of the last attempt.
      *
-     * @param vain tells the results after which another attempt makes sense and is safe
+     * @param vain identifies the results after which another attempt is useful and safe
      */
     <T> Future<T> until(Supplier<Future<T>> attempt, Predicate<T> vain) {
         return until(attempt, vain, System.nanoTime() + WITHIN_NANOS);

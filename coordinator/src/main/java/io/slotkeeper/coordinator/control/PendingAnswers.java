@@ -7,18 +7,18 @@ import io.vertx.core.Promise;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Requests that wait for the control loop's answer. Runs on the control loop's context. */
+/** Tracks the requests that are waiting for a result from the control loop. Runs on the control loop's context. */
 final class PendingAnswers {
     private final Map<Long, Promise<Result>> pending = new HashMap<>();
 
-    /** The answer to a request that is about to be made. */
+    /** Registers a request before it is submitted, and returns its future result. */
     Future<Result> await(long requestId) {
         Promise<Result> promise = Promise.promise();
         pending.put(requestId, promise);
         return promise.future();
     }
 
-    /** Answers a request; false if nobody waits for it. */
+    /** Completes a request. Returns false if the request is not pending. */
     boolean answer(long requestId, Result answer) {
         Promise<Result> promise = pending.remove(requestId);
         if (promise != null) {
@@ -30,7 +30,7 @@ final class PendingAnswers {
     void stop() {
         Result stopping = new Result.Refused(
                 RefusalCode.OUTCOME_UNKNOWN,
-                "this coordinator is stopping; look at the status before repeating the request");
+                "this coordinator is stopping; check the status before repeating the request");
         pending.values().forEach(promise -> promise.complete(stopping));
         pending.clear();
     }

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Records as JSON objects: a field for each component, by its name. The fields of a {@link Node} stand among the others; an empty
- * {@code Optional} is null. Stateless.
+ * Converts Java records to and from JSON objects, with one field per record component. The fields of a {@link Node} are
+ * inlined, and an empty {@code Optional} becomes null. Stateless.
  */
 final class RecordJson {
     private RecordJson() {}
@@ -37,9 +37,9 @@ final class RecordJson {
     }
 
     /**
-     * Reads what {@link #write} wrote. A flag that is missing is not set.
+     * Parses the output of {@link #write}. A missing boolean is false.
      *
-     * @throws IllegalArgumentException if something else is missing, or the record does not take it
+     * @throws IllegalArgumentException if another field is missing, or the record's constructor rejects a value
      */
     static <T extends Record> T read(JsonObject json, Class<T> type) {
         RecordComponent[] components = type.getRecordComponents();
@@ -53,7 +53,7 @@ final class RecordJson {
                             .toArray(Class<?>[]::new))
                     .newInstance(parts);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("no " + type.getSimpleName(), e);
+            throw new IllegalArgumentException("invalid " + type.getSimpleName(), e);
         }
     }
 

@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How requests and results travel between coordinators: as {@link RecordJson}, at one address for each kind. The forms are those
- * of 0.2.0, because the leader or the caller may run that release during an upgrade.
+ * Encodes the requests and results that coordinators exchange. Each kind has its own address and is encoded with
+ * {@link RecordJson}. The formats are those of release 0.2.0, because the leader or the caller may run that release
+ * during an upgrade.
  */
 enum RequestForm {
     PROMOTION("promote", List.of(PromotionRequest.class)) {
-        /** A dry run travels as a kind of its own, so that no leader can mistake it for a real promotion. */
+        /** A dry run is sent as a separate kind, so that no leader can mistake it for a real promotion. */
         private static final String DRY_RUN = "DRY_RUN_OF_";
 
         @Override
@@ -48,7 +49,7 @@ enum RequestForm {
                     : RecordJson.read(json, PromotionResult.Planned.class);
         }
     },
-    /** Its first field is called as the request is. */
+    /** The first field of a maintenance request is sent under the name of the request type. */
     MAINTENANCE(
             "upkeep",
             List.of(
@@ -58,7 +59,10 @@ enum RequestForm {
                     MaintenanceRequest.Reassign.class,
                     MaintenanceRequest.Declare.class,
                     MaintenanceRequest.Undrain.class)) {
-        /** A leader of 0.2 ignores unknown fields and would carry out a dry run. It refuses one under this label. */
+        /**
+         * The label for a dry run. A leader of release 0.2 ignores unknown fields and would execute the request, but it
+         * refuses this unknown label.
+         */
         private static final String CHECK = "checkDeclaration";
 
         @Override
@@ -76,7 +80,7 @@ enum RequestForm {
             Class<? extends Record> type = types.stream()
                     .filter(candidate -> json.containsKey(label(candidate)))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("this release knows no such request"));
+                    .orElseThrow(() -> new IllegalArgumentException("this release does not support the request"));
             return (Request<?>) RecordJson.read(json.put(firstField(type), json.getValue(label(type))), type);
         }
 
@@ -93,7 +97,7 @@ enum RequestForm {
             return RecordJson.read(json, MaintenanceResult.Done.class);
         }
     },
-    /** In bytes, as operations stand in the log. */
+    /** Operations use the same binary encoding as in the log. */
     OPERATION("operate", List.of(OperationRequest.Start.class, OperationRequest.Steer.class)) {
         private static final String BYTES = "bytes";
 
@@ -145,7 +149,7 @@ enum RequestForm {
                 .orElseThrow();
     }
 
-    /** The last part of the address where a coordinator takes such requests. */
+    /** Returns the last segment of the address at which a coordinator accepts this kind of request. */
     String address() {
         return address;
     }
@@ -166,6 +170,6 @@ enum RequestForm {
         return json.containsKey("code") ? RecordJson.read(json, Result.Refused.class) : readDone(json);
     }
 
-    /** Reads a result that is no refusal. */
+    /** Decodes a result that is not a refusal. */
     abstract Result readDone(JsonObject json);
 }

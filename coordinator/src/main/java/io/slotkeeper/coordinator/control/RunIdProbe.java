@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the run id of a node. The coordinator has no credentials, so this works only for a node without password and TLS. Use on one event loop. */
+/**
+ * Reads the run ID of a node with {@code INFO server}. The coordinator has no credentials, so this works only for a
+ * node without a password and without TLS. Use an instance on one event loop.
+ */
 final class RunIdProbe {
     private static final int TIMEOUT_MILLIS = 400;
     private static final int LONGEST_REPLY = 8192;
@@ -24,7 +27,7 @@ final class RunIdProbe {
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(TIMEOUT_MILLIS));
     }
 
-    /** Returns an empty text if the node does not disclose it. Never fails. */
+    /** Returns the node's run ID, or an empty string if the node does not disclose it. The future never fails. */
     Future<String> of(Node node) {
         return client.connect(node.port(), node.host()).compose(RunIdProbe::ask).otherwise("");
     }

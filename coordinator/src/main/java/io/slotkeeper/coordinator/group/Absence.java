@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What it means that coordinators of a group are away. Pure.
+ * Describes the unreachable coordinators of a group and the consequences for the cluster.
  *
- * @param decisive so many are away that the others can decide nothing
- * @param text who, and what to do
+ * @param decisive whether the remaining coordinators have lost the quorum
+ * @param text names the unreachable coordinators and the next step
  */
 public record Absence(boolean decisive, String text) {
-    /** Absent when all are there. */
+    /** Returns empty if all coordinators are present. */
     static Optional<Absence> of(List<GroupView.Member> members) {
         List<String> away = members.stream()
                 .filter(member -> !member.present())
@@ -23,14 +23,10 @@ public record Absence(boolean decisive, String text) {
         int majority = members.size() / 2 + 1;
         boolean decisive = members.size() - away.size() < majority;
         String who = away.size() == 1
-                ? "Coordinator " + away.get(0) + " is away: start it again."
-                : "Coordinators " + away.stream().collect(Collectors.joining(", ")) + " are away: start them again.";
+                ? "Coordinator " + away.get(0) + " is unreachable: start it again." : "Coordinators " + away.stream().collect(Collectors.joining(", ")) + " are unreachable: start them again.";
         return Optional.of(new Absence(
                 decisive,
-                who + " Failovers need " + majority + " of the " + members.size()
-                        + (decisive
-                                ? "; until then nobody fails over, and a primary goes on only while the agents of all its"
-                                        + " replicas agree."
+                who + " Failovers need a quorum of " + majority + " of the " + members.size() + " coordinators" + (decisive ? ". Without it, no shard can fail over, and a primary accepts writes only while the agents of all its" + " replicas grant it a peer lease."
                                 : ".")));
     }
 }

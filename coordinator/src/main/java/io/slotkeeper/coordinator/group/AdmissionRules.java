@@ -9,57 +9,59 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Whether a coordinator may open its log, by what the others say. Pure; the first row that fits counts:
+ * Decides whether a coordinator may open its Raft log, based on what the other coordinators report. The decision is a
+ * pure function, and the first matching row applies:
  *
  * <pre>
- * directory   the others                                     then
- * any         one speaks another protocol                    refuse
- * not empty   one is of another group                        refuse
- * member      the leader's group lacks it                    refuse: it was taken out
- * member      the leader's group has it at another address   wait to be added there
- * member      the same without a leader, but enough for one  wait for it
- * member      anything else                                  admit
- * empty       a group has it, and --replace                  replace, in that group
- * empty       a group has it at this address                 refuse: the disk is lost, or it is new
- * empty       a group lacks it or has it elsewhere           wait to be added
- * replacing   there is a group                               admit
- * no member   one was started with other --peers             refuse
- * empty       all are there             and the first by id  enter a new group
- * empty       all are there, the first by id is in a group   enter that group
- * ready       every other one is ready or a member           admit
- * any         anything else                                  wait
+ * own directory  other coordinators                                    decision
+ * any            one uses another protocol version                     refuse
+ * not EMPTY      one belongs to another group                          refuse
+ * MEMBER         the leader does not list this coordinator             refuse: it was removed
+ * MEMBER         the leader lists it at another address                wait to be added at the new address
+ * MEMBER         list it at another address, have a quorum, no leader  wait for a leader
+ * MEMBER         anything else                                         admit
+ * EMPTY          a group lists it, and --replace is set                replace the lost member
+ * EMPTY          a group lists it at this address                      refuse: its disk is lost or new
+ * EMPTY          a group does not list it, or at another address       wait to be added
+ * REPLACING      a group exists                                        admit
+ * not MEMBER     one was started with different --peers                refuse
+ * EMPTY          all respond, and this coordinator has the lowest ID   create a new group
+ * EMPTY          all respond, and the lowest ID is in a group          enter that group
+ * READY          all are READY or MEMBER                               admit
+ * any            anything else                                         wait
  * </pre>
  *
- * <p>A group is thus formed in two steps, each on disk at all coordinators before the next one begins: enter, then vote. One
- * that finds the others beyond the first step with an empty directory of its own has lost what it had.
+ * <p>A group is therefore formed in two steps: first all coordinators enter it, and then they vote. The first step is
+ * on disk on all coordinators before the second begins. So a coordinator with an empty directory has lost its data if
+ * the others are past the first step.
  */
 final class AdmissionRules {
     private AdmissionRules() {}
 
-    /** What is to be done. */
+    /** The action that the coordinator must take. */
     enum Step {
         ADMIT,
         ENTER,
         REPLACE,
-        /** Once somebody adds it to the group. */
+        /** Join the group after the operator has added this coordinator. */
         JOIN,
         WAIT,
         REFUSE
     }
 
     /**
-     * A step, and what to say about it.
+     * A decision with its explanation.
      *
-     * @param group which one to enter; empty for a new one
+     * @param group the group to enter; empty to create a new group
      */
     record Verdict(Step step, String text, Optional<String> group) {}
 
     /**
-     * Judges.
+     * Applies the decision table.
      *
-     * @param self of the coordinator in question, with the peers that it was started with
-     * @param replace whether its operator says that it stands in for a lost one
-     * @param others by id; those that do not answer are missing
+     * @param self the coordinator that asks for admission, with the peers that it was started with
+     * @param replace whether the operator has declared that it replaces a lost coordinator
+     * @param others the other coordinators by ID, without those that did not respond
      */
     static Verdict judge(Introduction self, boolean replace, Map<String, Introduction> others) {
         return stranger(self, others.values()).orElseGet(() -> {
@@ -68,20 +70,20 @@ final class AdmissionRules {
                 case MEMBER ->
                     member.flatMap(each ->
                                     each.leads() ? dismissed(self, each) : leaderless(self, each, others.values()))
-                            .orElseGet(() -> verdict(Step.ADMIT, "its log is there"));
+                            .orElseGet(() -> verdict(Step.ADMIT, "it has its Raft log"));
                 case EMPTY ->
                     member.map(each -> outside(self, replace, each))
                             .or(() -> disagreement(self, others.values()))
                             .orElseGet(() -> founding(self, others));
                 case REPLACING ->
-                    member.map(each -> verdict(Step.ADMIT, "it is to be included"))
+                    member.map(each -> verdict(Step.ADMIT, "it is joining the group"))
                             .orElseGet(() -> waiting(self, others));
                 case READY -> disagreement(self, others.values()).orElseGet(() -> ready(self, others));
             };
         });
     }
 
-    /** One of those that vote in a group: the leader, if it is there, since it knows best. */
+    /** Returns a voting member of an existing group. Prefers the leader, which has the most recent configuration. */
     private static Optional<Introduction> member(Collection<Introduction> others) {
         return others.stream()
                 .filter(each -> each.standing() == Standing.MEMBER)
@@ -93,38 +95,35 @@ final class AdmissionRules {
             if (other.protocol() != self.protocol()) {
                 return Optional.of(verdict(
                         Step.REFUSE,
-                        "coordinator " + other.id() + " speaks protocol " + other.protocol() + ", this release "
-                                + self.protocol() + "; run coordinators of one release, or of releases that the"
-                                + " changelog calls compatible"));
+                        "coordinator " + other.id() + " uses protocol version " + other.protocol() + ", but this release uses " + self.protocol() + "; run the same release on all coordinators, or releases that the" + " changelog lists as compatible"));
             }
             if (!self.group().isEmpty()
                     && !other.group().isEmpty()
                     && !other.group().equals(self.group())) {
                 return Optional.of(verdict(
                         Step.REFUSE,
-                        "the data directory is of the group " + self.group() + ", but coordinator " + other.id()
-                                + " belongs to " + other.group()
-                                + ": it is of another cluster; choose the right --data-dir"));
+                        "the data directory belongs to group " + self.group() + ", but coordinator " + other.id() + " belongs to " + other.group() + ": the directory is from another cluster; choose the right --data-dir"));
             }
         }
         return Optional.empty();
     }
 
-    // --- there is a group ----------------------------------------------------------------------------------------
+    // --- a group exists ------------------------------------------------------------------------------------------
 
     private static Optional<Verdict> dismissed(Introduction self, Introduction leader) {
         String known = leader.peers().get(self.id());
         if (known == null) {
             return Optional.of(verdict(
                     Step.REFUSE,
-                    "it was taken out of its group, which is " + list(leader.peers())
-                            + " now. To add it again, empty its --data-dir, start it, and run `" + command(self)
-                            + "`"));
+                    "it was removed from its group, which now consists of " + list(leader.peers()) + ". To add it again, empty its --data-dir, start it, and run `" + command(self) + "`"));
         }
         return known.equals(address(self)) ? Optional.empty() : Optional.of(joining(self, leader));
     }
 
-    /** One that has moved would go unheard if the others elected a leader without it. */
+    /**
+     * Makes a coordinator with a changed address wait if the others can elect a leader without it. That leader would
+     * never contact it at the new address.
+     */
     private static Optional<Verdict> leaderless(
             Introduction self, Introduction member, Collection<Introduction> others) {
         String known = member.peers().get(self.id());
@@ -135,7 +134,7 @@ final class AdmissionRules {
                 ? Optional.empty()
                 : Optional.of(verdict(
                         Step.WAIT,
-                        "its group knows it at " + known + ", and has no leader yet that it could be added by"));
+                        "its group has it registered at " + known + ", and has no leader yet that could add it at the new address"));
     }
 
     private static boolean isWhereKnown(Introduction one, Collection<Introduction> others) {
@@ -148,22 +147,19 @@ final class AdmissionRules {
     private static Verdict outside(Introduction self, boolean replace, Introduction member) {
         String known = member.peers().get(self.id());
         if (known != null && replace) {
-            return new Verdict(Step.REPLACE, "it replaces a lost one", Optional.of(member.group()));
+            return new Verdict(Step.REPLACE, "it replaces a lost coordinator", Optional.of(member.group()));
         }
         return address(self).equals(known)
                 ? verdict(
                         Step.REFUSE,
-                        "the data directory is empty, but the group exists already at coordinator " + member.id()
-                                + ". If the disk of " + self.id()
-                                + " is lost for good, start it once with --replace; otherwise name the right"
-                                + " --data-dir")
+                        "the data directory is empty, but coordinator " + member.id() + " reports that the group already exists. If the disk of " + self.id() + " is permanently lost, start it once with --replace; otherwise set the right" + " --data-dir")
                 : joining(self, member);
     }
 
     private static Verdict joining(Introduction self, Introduction member) {
         String known = member.peers().get(self.id());
         String why =
-                known == null ? "there is a group already: " + list(member.peers()) : "its group knows it at " + known;
+                known == null ? "a group already exists: " + list(member.peers()) : "its group has it registered at " + known;
         return new Verdict(Step.JOIN, why + "; to add it, run `" + command(self) + "`", Optional.of(member.group()));
     }
 
@@ -175,7 +171,7 @@ final class AdmissionRules {
         return self.peers().get(self.id());
     }
 
-    // --- there is none -------------------------------------------------------------------------------------------
+    // --- no group exists yet -------------------------------------------------------------------------------------
 
     private static Optional<Verdict> disagreement(Introduction self, Collection<Introduction> others) {
         return others.stream()
@@ -195,18 +191,18 @@ final class AdmissionRules {
             return waiting(self, others);
         }
         if (first.equals(self.id())) {
-            return verdict(Step.ENTER, "all are there");
+            return verdict(Step.ENTER, "all coordinators are running");
         }
         Introduction founder = others.get(first);
         return founder != null && !founder.group().isEmpty()
-                ? new Verdict(Step.ENTER, "the group is founded", Optional.of(founder.group()))
+                ? new Verdict(Step.ENTER, "the group has been created", Optional.of(founder.group()))
                 : waiting(self, others);
     }
 
     private static Verdict ready(Introduction self, Map<String, Introduction> others) {
         return others.size() == self.peers().size() - 1
                         && others.values().stream().noneMatch(each -> each.standing() == Standing.EMPTY)
-                ? verdict(Step.ADMIT, "all are ready")
+                ? verdict(Step.ADMIT, "all coordinators are ready")
                 : waiting(self, others);
     }
 
@@ -218,8 +214,8 @@ final class AdmissionRules {
         return verdict(
                 Step.WAIT,
                 missing.isEmpty()
-                        ? "the others are getting ready"
-                        : "a new group is formed once all of its coordinators are there; missing: "
+                        ? "the other coordinators are not ready yet"
+                        : "a new group is formed only when all of its coordinators are running; missing: "
                                 + String.join(", ", missing));
     }
 

@@ -30,10 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This coordinator among the others of its group: introduces itself to whoever asks, asks the others before the log is
- * opened, and as leader changes who votes. Not over the log, because that must not be opened yet.
+ * Manages this coordinator's membership in its group. It reports its own state to other coordinators, queries them
+ * before the Raft log is opened, and changes the voters when it is the leader. These messages do not use Raft, because
+ * the log must not be open yet.
  *
- * <p>{@link #admit} and {@link #rejoin} block and are called on threads of their own.
+ * <p>{@link #admit} and {@link #rejoin} block, and are called on dedicated threads.
  */
 public final class CoordinatorGroup implements Admission {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorGroup.class);
@@ -42,7 +43,10 @@ public final class CoordinatorGroup implements Admission {
     private static final byte[] NOTHING = {};
     private static final long LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Membership finds a dead process within this time, even when its host vanished. */
+    /**
+     * How long to wait for another member with the same ID to disappear. The membership service detects a dead process
+     * within this time, even if its host is down.
+     */
     private static final long NAMESAKE_NANOS = TimeUnit.SECONDS.toNanos(12);
 
     private final ClusterBus bus;
@@ -55,14 +59,14 @@ public final class CoordinatorGroup implements Admission {
     private volatile List<Voter> known = List.of();
     private volatile boolean invited;
     private volatile boolean cancelled;
-    private volatile String waitingFor = "it asks the others of its group";
+    private volatile String waitingFor = "it is querying the other coordinators of its group";
     private volatile Optional<ConsensusLog> log = Optional.empty();
 
     /**
-     * Nobody is asked yet.
+     * Creates the instance without contacting other coordinators.
      *
-     * @param peers Raft addresses by id that this one was started with
-     * @param replacement when this one stands in for a lost one
+     * @param peers the Raft addresses by ID that this coordinator was started with
+     * @param replacement when this coordinator replaces a lost coordinator
      */
     public CoordinatorGroup(ClusterBus bus, String id, Map<String, String> peers, Replacement replacement) {
         this.bus = bus;
@@ -71,60 +75,68 @@ public final class CoordinatorGroup implements Admission {
         this.replacement = replacement;
     }
 
-    /** Ends a wait of {@link #admit} or {@link #rejoin}, which then fail. */
+    /** Cancels a waiting {@link #admit} or {@link #rejoin}, which then fails. */
     public void cancel() {
         cancelled = true;
     }
 
-    /** What it waits for, as a clause; what it has waited for once it has not to any more. */
+    /**
+     * Returns a clause that describes what this coordinator is waiting for. Keeps its last value after the wait has
+     * ended.
+     */
     public String waitingFor() {
         return waitingFor;
     }
 
-    /** Completes, with a sentence for the user, when this coordinator was taken out of its group. */
+    /**
+     * Returns a future that completes with a message for the operator when this coordinator has been removed from its
+     * group.
+     */
     public Future<String> dismissed() {
         return dismissed.future();
     }
 
-    /** The log is open: as leader, this coordinator changes who votes from now on. */
+    /** Records that the log is open. From now on, this coordinator handles voter changes while it is the leader. */
     public void opened(ConsensusLog opened) {
         standing = opened.replacing() ? Standing.REPLACING : Standing.MEMBER;
         opened.preferAsLeader(this::present);
         log = Optional.of(opened);
     }
 
-    /** The same for one that had nobody to ask; others may come. */
+    /**
+     * Like {@link #opened}, for a single coordinator that skipped admission. Also starts answering requests, because
+     * other coordinators may join later.
+     */
     public void openedAlone(ConsensusLog opened) {
         group = opened.group();
         opened(opened);
         serve();
     }
 
-    // --- asking --------------------------------------------------------------------------------------------------
+    // --- querying other coordinators -----------------------------------------------------------------------------
 
     @Override
     public void admit(Candidate candidate) {
         take(candidate);
         requireSingleName();
         if (replacement == Replacement.ONCE && standing != Standing.EMPTY && standing != Standing.REPLACING) {
-            throw new IllegalStateException("--replace is for a coordinator whose directory is lost, but that of " + id
-                    + " holds its log; start it without --replace");
+            throw new IllegalStateException("--replace is for a coordinator whose data directory is lost, but the directory of " + id + " contains its Raft log; start it without --replace");
         }
         serve();
         awaitLines();
         while (true) {
-            Map<String, Introduction> others = others();
+            Map<String, Introduction> others = queryOthers();
             Introduction self = introduction(peers, new TreeMap<>());
             Verdict verdict = AdmissionRules.judge(self, replacement != Replacement.NEVER, others);
             switch (verdict.step()) {
                 case ADMIT -> {
                     others.forEach((other, introduction) ->
                             candidate.locate(other, introduction.peers().get(other)));
-                    waitingFor = "it takes in what the others know";
+                    waitingFor = "it is catching up with the other coordinators";
                     return;
                 }
                 case REFUSE ->
-                    throw new IllegalStateException("coordinator " + id + " does not start: " + verdict.text());
+                    throw new IllegalStateException("coordinator " + id + " cannot start: " + verdict.text());
                 case ENTER -> {
                     candidate.enter(verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), Standing.READY);
                     entered(candidate, verdict.text());
@@ -139,7 +151,7 @@ public final class CoordinatorGroup implements Admission {
                     waitFor(verdict);
                     if (invited) {
                         candidate.join(verdict.group().orElseThrow(), newName());
-                        entered(candidate, "somebody adds it");
+                        entered(candidate, "it is being added on request");
                     }
                 }
                 case WAIT -> waitFor(verdict);
@@ -148,7 +160,10 @@ public final class CoordinatorGroup implements Admission {
         }
     }
 
-    /** Membership is quicker than the lines, and one that has moved and hears nobody would take itself for a member. */
+    /**
+     * Waits briefly until all known coordinators respond. The membership service is ready before the message
+     * connections are. A coordinator with a changed address that got no replies would wrongly consider itself a member.
+     */
     private void awaitLines() {
         long deadline = System.nanoTime() + LINES_NANOS;
         while (standing == Standing.MEMBER && System.nanoTime() - deadline < 0 && !areAllAnswering()) {
@@ -161,7 +176,7 @@ public final class CoordinatorGroup implements Admission {
                 .allMatch(other -> other.equals(id) || await(ask(other)).isPresent());
     }
 
-    /** The ids of the coordinators that membership knows, this one included. */
+    /** Returns the IDs of the coordinators that the membership service knows, including this coordinator. */
     private List<String> present() {
         return bus.members().stream()
                 .filter(member -> member.role() == BusMember.Role.COORDINATOR)
@@ -177,13 +192,13 @@ public final class CoordinatorGroup implements Admission {
 
     private void entered(Candidate candidate, String why) {
         take(candidate);
-        LOG.info("Coordinator {} belongs to the group {}: {}.", id, group, why);
+        LOG.info("Coordinator {} belongs to group {}: {}.", id, group, why);
     }
 
     private void waitFor(Verdict verdict) {
         if (!verdict.text().equals(waitingFor)) {
             waitingFor = verdict.text();
-            LOG.info("Coordinator {} waits: {}.", id, waitingFor);
+            LOG.info("Coordinator {} is waiting: {}.", id, waitingFor);
         }
     }
 
@@ -191,7 +206,7 @@ public final class CoordinatorGroup implements Admission {
         return Voter.added(id, peers.get(id)).name();
     }
 
-    /** The lost one's, unless this one is at another address. */
+    /** Returns the voter name of the lost coordinator, or a new name if this coordinator has a different address. */
     private String nameAmong(Map<String, Introduction> others) {
         return others.values().stream()
                 .filter(other -> other.standing() == Standing.MEMBER)
@@ -201,22 +216,22 @@ public final class CoordinatorGroup implements Admission {
                 .orElseGet(this::newName);
     }
 
-    /** Two processes with one id would vote twice. */
+    /** Fails if another running coordinator has the same ID, because two processes with one ID would vote twice. */
     private void requireSingleName() {
         long deadline = System.nanoTime() + NAMESAKE_NANOS;
         while (Collections.frequency(present(), id) > 1) {
-            // This one does not answer yet.
+            // This coordinator does not answer requests yet, so any reply comes from the other process.
             boolean alive = await(ask(id)).isPresent();
             if (alive || System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("another coordinator with the id " + id
-                        + " runs in this cluster; stop it, or give this one the --id that --peers has for it");
+                        + " is running in this cluster; stop it, or start this one with the --id that --peers lists for it");
             }
             pause();
         }
     }
 
-    /** Those that this one was started with, and those that its directory names. */
-    private Map<String, Introduction> others() {
+    /** Queries the coordinators listed in {@code --peers} and those recorded in the data directory. */
+    private Map<String, Introduction> queryOthers() {
         TreeSet<String> ids = new TreeSet<>(peers.keySet());
         known.forEach(voter -> ids.add(voter.id()));
         ids.remove(id);
@@ -228,7 +243,10 @@ public final class CoordinatorGroup implements Admission {
         return answers;
     }
 
-    /** The group may know this coordinator's host by another name. */
+    /**
+     * Replaces this coordinator's address in a reply with its own spelling. The group may know the same host by another
+     * name.
+     */
     private Introduction inOwnWords(Introduction other) {
         String here = peers.get(id);
         return other.peers().containsKey(id)
@@ -241,35 +259,35 @@ public final class CoordinatorGroup implements Admission {
         return ask(bus.lines(), peer);
     }
 
-    /** What another coordinator says of itself; empty when it does not answer. */
+    /** Queries the state of another coordinator. The result is empty if that coordinator does not respond. */
     static Future<Optional<Introduction>> ask(Lines lines, String peer) {
         return lines.ask(address(peer, "introduction"), NOTHING, ASK_MILLIS)
                 .map(reply -> Introduction.of(JsonMessage.decode(reply)))
                 .otherwise(Optional.empty());
     }
 
-    /** Where a coordinator takes questions about the group. */
+    /** Returns the address at which a coordinator accepts one kind of group request. */
     static String address(String coordinator, String what) {
         return PREFIX + coordinator + "." + what;
     }
 
     /**
-     * Gets a vote from the leader, once this one holds the whole log.
+     * Asks the leader to make this coordinator a voter, and blocks until it has the whole log and can vote.
      *
-     * @throws IllegalStateException when its log ends before, or it is cancelled
+     * @throws IllegalStateException if the log fails first, or the wait is cancelled
      */
     public void rejoin(ConsensusLog opened) {
         voteOf(opened.self()).claim(opened.failed().toCompletableFuture());
         opened.replaced();
         standing = Standing.MEMBER;
-        LOG.info("Coordinator {} {} and votes.", id, invited ? "was added" : "has replaced the lost one");
+        LOG.info("Coordinator {} {} and is now a voter.", id, invited ? "was added" : "has replaced the lost coordinator");
     }
 
     private VoteClaim voteOf(Voter self) {
-        return new VoteClaim(bus.lines(), self, this::others, why -> {
+        return new VoteClaim(bus.lines(), self, this::queryOthers, why -> {
             if (!waitingFor.equals(why)) {
                 waitingFor = why;
-                LOG.info("Coordinator {} cannot be taken into the group yet, and tries again: {}.", id, why);
+                LOG.info("Coordinator {} cannot join the group yet and will retry: {}.", id, why);
             }
             pause();
         });
@@ -280,14 +298,14 @@ public final class CoordinatorGroup implements Admission {
     }
 
     private void pause() {
-        // What it waits for happens at other coordinators, which it has to ask again.
+        // Poll, because the awaited change happens on other coordinators.
         LockSupport.parkNanos(PAUSE_NANOS);
         if (cancelled) {
             throw new IllegalStateException("coordinator " + id + " was stopped while it waited for its group");
         }
     }
 
-    // --- answering -----------------------------------------------------------------------------------------------
+    // --- handling requests ---------------------------------------------------------------------------------------
 
     private void serve() {
         Lines lines = bus.lines();
@@ -297,13 +315,16 @@ public final class CoordinatorGroup implements Admission {
                         Future.succeededFuture(JsonMessage.encode(introduction().toJson())));
         lines.answer(
                 address(id, "expel"),
-                message -> changeHere("Takes the vote of", message, (leading, voter) -> leading.expel(voter.id())));
-        lines.answer(address(id, "include"), message -> changeHere("Gives a vote to", message, this::include));
+                message -> changeHere("Removing", message, (leading, voter) -> leading.expel(voter.id())));
+        lines.answer(address(id, "include"), message -> changeHere("Adding", message, this::include));
         lines.answer(address(id, "invite"), message -> invite());
         lines.answer(address(id, "dismiss"), message -> leave());
     }
 
-    /** One that stands in for a lost one at another address has moved. */
+    /**
+     * Adds a voter. A new voter name is refused while a rollback must stay possible. This includes the replacement of a
+     * lost coordinator at a different address.
+     */
     private void include(ConsensusLog leading, Voter voter) {
         if (!voter.name().equals(voter.id()) && !leading.voters().contains(voter)) {
             WayBack.obstacle(bus.lines(), leading.voters()).ifPresent(why -> {
@@ -318,13 +339,16 @@ public final class CoordinatorGroup implements Admission {
             return Future.failedFuture(
                     new IllegalStateException(
                             id
-                                    + " was started while there was no leader, and takes itself for a member: start it again, then add it"));
+                                    + " was started while there was no leader, and considers itself a member: restart it, then add it"));
         }
         invited = true;
         return Future.succeededFuture(NOTHING);
     }
 
-    /** Whoever stops this coordinator hears of it in the turn in which the leader is answered, not before. */
+    /**
+     * Records this coordinator's removal. The shutdown is signalled in the same event-loop turn as the reply to the
+     * leader, and not earlier.
+     */
     private Future<byte[]> leave() {
         Callable<byte[]> note = () -> {
             log.ifPresent(ConsensusLog::dismissed);
@@ -335,7 +359,7 @@ public final class CoordinatorGroup implements Admission {
                 .onSuccess(
                         noted -> dismissed.tryComplete(
                                 "Coordinator " + id
-                                        + " was taken out of its group by `slotkeeper coordinator remove` and is not needed any more."));
+                                        + " was removed from its group by `slotkeeper coordinator remove` and is no longer needed."));
     }
 
     private Introduction introduction() {
@@ -359,11 +383,11 @@ public final class CoordinatorGroup implements Admission {
 
     private Future<byte[]> changeHere(String what, byte[] message, BiConsumer<ConsensusLog, Voter> change) {
         JsonObject body = JsonMessage.decode(message);
-        // An earlier release knows no other name than the id.
+        // An earlier release sends no name, and uses the ID as the voter name.
         Voter voter = new Voter(body.getString("name", body.getString("id")), body.getString("address"));
         Callable<byte[]> work = () -> {
             ConsensusLog leading = log.filter(ConsensusLog::isLeader)
-                    .orElseThrow(() -> new IllegalStateException(id + " does not lead"));
+                    .orElseThrow(() -> new IllegalStateException(id + " is not the leader"));
             LOG.info("{} coordinator {} at {}.", what, voter.id(), voter.address());
             change.accept(leading, voter);
             return NOTHING;

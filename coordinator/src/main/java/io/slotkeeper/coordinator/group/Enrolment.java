@@ -23,22 +23,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds coordinators to the group and takes them out of it, one at a time, while it works. The leader does it:
+ * Adds and removes coordinators one at a time while the group is running. The leader executes each change:
  *
- * <pre>
- * add     it waits at that address; it is invited, takes the log, and asks for its vote itself (CoordinatorGroup)
- * remove  its vote is taken away, then it is told, and ends
- * </pre>
+ * <ul>
+ *   <li>Add: the new coordinator must be waiting at the given address. The leader invites it. The coordinator then
+ *       replicates the log and asks to become a voter (see {@link CoordinatorGroup}).
+ *   <li>Remove: the leader removes the coordinator from the voters and notifies it. The coordinator then exits.
+ * </ul>
  *
- * <p>Whatever would leave less than a majority of living coordinators is refused. The others pass requests on. A leader that is to go
- * hands over first, and the next one does it. Methods may be called from any thread.
+ * <p>A change is refused if the reachable coordinators would not form a quorum afterwards. Followers forward requests
+ * to the leader. A leader that is to be removed transfers the leadership first, and the next leader removes it. Methods
+ * may be called from any thread.
  */
 public final class Enrolment implements GroupOperations {
     private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
     private static final int MOST = 5;
     private static final long ANSWER_MILLIS = 5_000;
     private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
-    /** Longer than anything that the leader waits for. */
+    /** The timeout for a forwarded request. It exceeds all of the leader's own timeouts. */
     private static final long FORWARD_MILLIS = 40_000;
 
     private static final long VOTE_NANOS = TimeUnit.SECONDS.toNanos(25);
@@ -52,7 +54,7 @@ public final class Enrolment implements GroupOperations {
     private final ConsensusLog log;
     private final AtomicBoolean changing = new AtomicBoolean();
 
-    /** Takes requests that other coordinators pass on, from now on. */
+    /** Creates the instance, and starts accepting requests that other coordinators forward. */
     public Enrolment(String id, ClusterBus bus, ConsensusLog log) {
         this.id = id;
         this.bus = bus;
@@ -61,7 +63,7 @@ public final class Enrolment implements GroupOperations {
         lines.answer(
                 CoordinatorGroup.address(id, "enrol"),
                 message -> Blocking.call(
-                        "enrol",
+                        "change-group",
                         () -> JsonMessage.encode(lead(GroupChange.of(JsonMessage.decode(message)))
                                 .toJson())));
     }
@@ -78,7 +80,7 @@ public final class Enrolment implements GroupOperations {
                     .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(lines, name))
                             .map(found -> new Listed(name, found.peers().get(name), false))
                             .ifPresent(found -> all.put(name, found)));
-            // One that has moved and waits is in the group still, at its former address.
+            // A coordinator that waits at a new address is still a voter at its old address.
             log.voters()
                     .forEach(voter -> all.merge(
                             voter.id(),
@@ -90,7 +92,7 @@ public final class Enrolment implements GroupOperations {
 
     @Override
     public Future<GroupChangeResult> request(GroupChange change) {
-        return Blocking.call("enrol", () -> {
+        return Blocking.call("change-group", () -> {
             long deadline = System.nanoTime() + LEADER_NANOS;
             GroupChangeResult result = attempt(change);
             while (result.lacksLeader() && System.nanoTime() - deadline < 0) {
@@ -126,24 +128,24 @@ public final class Enrolment implements GroupOperations {
 
     private static GroupChangeResult unknown(String why) {
         return GroupChangeResult.refused(
-                RefusalCode.OUTCOME_UNKNOWN, why + "; look at `slotkeeper coordinator list` before repeating this");
+                RefusalCode.OUTCOME_UNKNOWN, why + "; check `slotkeeper coordinator list` before repeating the request");
     }
 
     // --- on the leader -------------------------------------------------------------------------------------------
 
     private GroupChangeResult lead(GroupChange change) {
         if (!log.isLeader()) {
-            return GroupChangeResult.refused(RefusalCode.NOT_LEADER, id + " does not lead");
+            return GroupChangeResult.refused(RefusalCode.NOT_LEADER, id + " is not the leader");
         }
         if (!changing.compareAndSet(false, true)) {
             return GroupChangeResult.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "the group is being changed already; try again once that is done");
+                    "another change of the group is in progress; try again when it has finished");
         }
         try {
             return change.address().map(address -> add(change.id(), address)).orElseGet(() -> remove(change.id()));
         } catch (IllegalStateException e) {
-            LOG.warn("The group could not be changed", e);
+            LOG.warn("Could not change the group of coordinators", e);
             return unknown(e.getMessage());
         } finally {
             changing.set(false);
@@ -155,7 +157,7 @@ public final class Enrolment implements GroupOperations {
         Optional<Voter> before =
                 log.voters().stream().filter(voter -> voter.id().equals(added)).findFirst();
         if (before.filter(voter -> SameAddress.of(voter.address(), address)).isPresent()) {
-            return GroupChangeResult.done(added + " is there already, at " + address + ".");
+            return GroupChangeResult.done(added + " is already a member, at " + address + ".");
         }
         Optional<Voter> neighbour = others.stream()
                 .filter(voter -> SameAddress.of(voter.address(), address))
@@ -168,8 +170,7 @@ public final class Enrolment implements GroupOperations {
         if (others.size() >= MOST) {
             return GroupChangeResult.refused(
                     RefusalCode.WRONG_STATE,
-                    "there are " + MOST + " coordinators already, and more make every decision slower and nothing"
-                            + " safer; remove one first");
+                    "there are " + MOST + " coordinators already, and more would slow down every decision without adding" + " safety; remove one first");
         }
         return WayBack.obstacle(lines, log.voters())
                 .map(why -> GroupChangeResult.refused(RefusalCode.WRONG_STATE, why))
@@ -178,13 +179,13 @@ public final class Enrolment implements GroupOperations {
                 .orElseGet(() -> invite(added, address));
     }
 
-    /** Why it cannot be added now: it has to wait for that, at just this address. */
+    /** Returns a refusal unless the coordinator is waiting to be added at exactly this address. */
     private Optional<GroupChangeResult> absence(String added, String address) {
         Optional<Introduction> found = introduction(added);
         if (found.isEmpty()) {
             return Optional.of(
                     notReady(added + " does not answer: start it first, with an empty --data-dir, the --seeds"
-                            + " of the others, and --peers that name it and some of them"));
+                            + " of the other coordinators, and --peers that list itself and some of the others"));
         }
         String here = found.get().peers().get(added);
         if (SameAddress.of(here, address)) {
@@ -192,11 +193,11 @@ public final class Enrolment implements GroupOperations {
         }
         return Optional.of(notReady(
                 found.get().standing() == Standing.MEMBER
-                        ? added + " still runs at " + here + ": stop it, and start it with its new address in --peers"
-                        : added + " waits at " + here + ", not at " + address));
+                        ? added + " is still running at " + here + ": stop it, and start it with its new address in --peers"
+                        : added + " is waiting at " + here + ", not at " + address));
     }
 
-    /** On a busy machine one that has just begun answers late. */
+    /** Queries a coordinator with retries. On a busy machine, a coordinator that has just started responds late. */
     private Optional<Introduction> introduction(String added) {
         long deadline = System.nanoTime() + ANSWER_NANOS;
         Optional<Introduction> found = CoordinatorGroup.await(CoordinatorGroup.ask(lines, added));
@@ -212,7 +213,7 @@ public final class Enrolment implements GroupOperations {
     }
 
     private GroupChangeResult invite(String added, String address) {
-        LOG.info("Coordinator {} at {} is invited into the group.", added, address);
+        LOG.info("Inviting coordinator {} at {} to join the group.", added, address);
         try {
             CoordinatorGroup.await(lines.ask(CoordinatorGroup.address(added, "invite"), NOTHING, ANSWER_MILLIS));
         } catch (CompletionException e) {
@@ -222,11 +223,11 @@ public final class Enrolment implements GroupOperations {
         while (System.nanoTime() - deadline < 0) {
             if (log.voters().stream()
                     .anyMatch(voter -> voter.id().equals(added) && SameAddress.of(voter.address(), address))) {
-                return GroupChangeResult.done(added + " votes now. " + size());
+                return GroupChangeResult.done(added + " is now a voter. " + size());
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        return unknown(added + " has no vote yet; it goes on trying by itself, and its log says why");
+        return unknown(added + " is not a voter yet; it keeps retrying, and its log shows the reason");
     }
 
     private GroupChangeResult remove(String removed) {
@@ -234,7 +235,7 @@ public final class Enrolment implements GroupOperations {
         if (others.size() == log.voters().size()) {
             return GroupChangeResult.refused(
                     RefusalCode.UNKNOWN_COORDINATOR,
-                    "there is no coordinator " + removed + " in the group; it has " + names(others));
+                    "there is no coordinator " + removed + " in the group; the members are " + names(others));
         }
         if (others.isEmpty()) {
             return GroupChangeResult.refused(
@@ -246,20 +247,19 @@ public final class Enrolment implements GroupOperations {
         }
         if (removed.equals(id)) {
             return log.handOver()
-                    .map(next -> GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " leads now; try again"))
-                    .orElseGet(() -> notReady(removed + " leads, and no other coordinator took that over; try again"));
+                    .map(next -> GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
+                    .orElseGet(() -> notReady(removed + " is the leader, and no other coordinator took over; try again"));
         }
         log.expel(removed);
-        LOG.info("Coordinator {} was taken out of the group.", removed);
+        LOG.info("Coordinator {} was removed from the group.", removed);
         boolean told =
                 CoordinatorGroup.await(lines.ask(CoordinatorGroup.address(removed, "dismiss"), NOTHING, ANSWER_MILLIS)
                         .map(answer -> true)
                         .otherwise(false));
-        return GroupChangeResult.done(removed + " has no vote any more"
-                + (told ? ", and ends. " : "; it does not answer: do not start it again. ") + size());
+        return GroupChangeResult.done(removed + " was removed from the group" + (told ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
     }
 
-    /** A new leader has not heard everybody yet. */
+    /** Checks the quorum with retries, because a new leader has not had a response from every follower yet. */
     private Optional<GroupChangeResult> patientLossOf(List<Voter> remaining, int more) {
         long deadline = System.nanoTime() + LEADER_NANOS;
         Optional<GroupChangeResult> loss = lossOf(remaining, more);
@@ -270,7 +270,10 @@ public final class Enrolment implements GroupOperations {
         return loss;
     }
 
-    /** Why these, with so many that are known to live, could decide nothing, if so. */
+    /**
+     * Returns a refusal if the reachable voters among {@code remaining}, plus {@code additional} running coordinators,
+     * would not form a quorum.
+     */
     private Optional<GroupChangeResult> lossOf(List<Voter> remaining, int more) {
         List<Voter> away = remaining.stream()
                 .filter(voter -> !voter.id().equals(id) && !log.hears(voter.id()))
@@ -281,9 +284,7 @@ public final class Enrolment implements GroupOperations {
                 ? Optional.empty()
                 : Optional.of(GroupChangeResult.refused(
                         RefusalCode.MAJORITY_AWAY,
-                        "only " + living + " of the " + size
-                                + " coordinators would be there, too few to decide anything;" + " start " + names(away)
-                                + " first, or remove what is gone for good"));
+                        "only " + living + " of the " + size + " coordinators would be reachable, which is not a quorum;" + " start " + names(away) + " first, or remove the coordinators that are permanently lost"));
     }
 
     private List<Voter> votersBut(String other) {
@@ -296,10 +297,9 @@ public final class Enrolment implements GroupOperations {
 
     private String size() {
         List<Voter> voters = log.voters();
-        return "The group has " + voters.size() + ": " + names(voters) + "."
+        return "The group has " + voters.size() + (voters.size() == 1 ? " member: " : " members: ") + names(voters) + "."
                 + (voters.size() % 2 == 0
-                        ? " It survives no more losses than with one less: go on to " + (voters.size() - 1) + " or "
-                                + (voters.size() + 1) + "."
+                        ? " An even number tolerates no more failures than one coordinator fewer: continue to " + (voters.size() - 1) + " or " + (voters.size() + 1) + "."
                         : "");
     }
 }

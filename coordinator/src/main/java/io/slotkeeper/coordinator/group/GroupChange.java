@@ -4,10 +4,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * A wish to change who belongs to the group.
+ * A request to add a coordinator to the group or to remove one.
  *
- * @param id of the coordinator
- * @param address {@code host:port} of its log, where it waits to be added; empty to take it out
+ * @param id the ID of the coordinator
+ * @param address the Raft address ({@code host:port}) at which the coordinator waits to be added; empty to remove it
  */
 public record GroupChange(String id, Optional<String> address) {
     JsonObject toJson() {

@@ -5,10 +5,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * What became of a {@link GroupChange}.
+ * The result of a {@link GroupChange}.
  *
- * @param refusal why it was not done, if so
- * @param text for people
+ * @param refusal the reason code if the change was refused
+ * @param text the message for the operator
  */
 public record GroupChangeResult(Optional<RefusalCode> refusal, String text) {
     static GroupChangeResult done(String text) {
@@ -19,7 +19,7 @@ public record GroupChangeResult(Optional<RefusalCode> refusal, String text) {
         return new GroupChangeResult(Optional.of(code), text);
     }
 
-    /** Nothing was done, and the next leader may be there in a moment. */
+    /** Returns whether the change was refused for lack of a leader. Nothing was done then, so a retry is safe. */
     boolean lacksLeader() {
         return refusal.equals(Optional.of(RefusalCode.NOT_LEADER));
     }

@@ -3,19 +3,19 @@ package io.slotkeeper.coordinator.group;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** What people may ask of the group of coordinators. Methods may be called from any thread. */
+/** Lists and changes the coordinators of the group. Methods may be called from any thread. */
 public interface GroupOperations {
     /**
-     * A coordinator that runs or should.
+     * A coordinator that is a member of the group or is waiting to be added.
      *
-     * @param address {@code host:port} of its log
-     * @param votes whether it is in the group; else it waits to be added
+     * @param address the Raft address as {@code host:port}
+     * @param votes true if the coordinator is a voter, false if it is waiting to be added
      */
     record Listed(String id, String address, boolean votes) {}
 
-    /** Those of the group and those that wait to be added, by id. */
+    /** Returns the members of the group and the coordinators that are waiting to be added, sorted by ID. */
     Future<List<Listed>> list();
 
-    /** Makes the change, here or at the leader; waits up to three seconds for one. */
+    /** Executes the change on the leader. Waits up to three seconds for a leader to be elected. */
     Future<GroupChangeResult> request(GroupChange change);
 }

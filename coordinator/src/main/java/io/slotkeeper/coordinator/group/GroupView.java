@@ -14,26 +14,34 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The coordinators of the group as people see them: who is there, and where a browser finds it. Safe for any thread. */
+/**
+ * Provides the coordinators of the group for the status and the dashboard: which of them are present, and their HTTP
+ * addresses. Thread-safe.
+ */
 public final class GroupView {
     private volatile Supplier<List<Voter>> voters;
     private volatile Function<Voter, Member> look;
 
     /**
-     * A coordinator.
+     * One coordinator of the group.
      *
-     * @param present it is a member of the cluster now, or was just heard
-     * @param http where its HTTP interface listens; empty when it has not said so: one of the first release never does
+     * @param present whether the coordinator is a cluster member now, or has sent a message recently
+     * @param http the address of its HTTP interface; empty if it has not announced one, which the first release never
+     *     does
      */
     public record Member(String id, boolean present, Optional<Address> http) {}
 
-    /** @param first the group until the log tells it */
+    /**
+     * Creates the view.
+     *
+     * @param first the voters to show until the log is available
+     */
     public GroupView(List<Voter> first) {
         this.voters = () -> first;
         this.look = voter -> new Member(voter.id(), true, Optional.empty());
     }
 
-    /** Shows whom the log names from now on. Tells the others of this coordinator's port, and hears of theirs. */
+    /** Switches to the voters from the log, and starts exchanging HTTP ports with the other coordinators. */
     public Neighbours start(ClusterBus bus, ConsensusLog log, int httpPort) {
         Voter self = log.self();
         Address own = new Address(host(self), httpPort);
@@ -43,11 +51,12 @@ public final class GroupView {
             if (voter.id().equals(self.id())) {
                 return new Member(self.id(), true, Optional.of(own));
             }
-            // The host is what the log says: whoever claims to be another one does not lead browsers away.
+            // Take the host from the log, so that a process that impersonates a coordinator cannot redirect browsers.
             Optional<Address> http = neighbours.port(voter.id()).stream()
                     .mapToObj(port -> new Address(host(voter), port))
                     .findFirst();
-            // Membership may split for half a minute when its oldest member ends; lines and the log go on.
+            // The membership service can split for 30 s when its oldest member exits, while messages and the log keep
+            // working.
             boolean present = neighbours.isHeard(voter.id()) || present(bus).contains(voter.id());
             return new Member(voter.id(), present, http);
         };
@@ -62,12 +71,12 @@ public final class GroupView {
                 .collect(Collectors.toSet());
     }
 
-    /** As it is written in a URL. */
+    /** Returns the host of a voter as it is written in a URL. */
     private static String host(Voter voter) {
         return voter.address().substring(0, voter.address().lastIndexOf(':'));
     }
 
-    /** All of them, by id. */
+    /** Returns all coordinators, sorted by ID. */
     public List<Member> members() {
         return voters.get().stream()
                 .sorted(Comparator.comparing(Voter::id))
@@ -75,7 +84,7 @@ public final class GroupView {
                 .toList();
     }
 
-    /** Whether some of them are away, and what that means. */
+    /** Returns the unreachable coordinators and the consequences, or empty if all are present. */
     public Optional<Absence> absence() {
         return Absence.of(members());
     }

@@ -9,15 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a coordinator says of itself when another one asks.
+ * The state that a coordinator reports about itself to other coordinators.
  *
- * @param id of the coordinator
- * @param protocol version of records and messages; coordinators of different ones cannot read each other's log
- * @param peers Raft addresses by id: of its group, as far as it knows that, else those that it was started with
- * @param names by which the log knows them, by id; one of an earlier release tells none, and knows them by their ids
- * @param standing what its data directory says
- * @param group name of the group that its directory belongs to, empty when to none
- * @param leader id of the leader that it follows or is, empty when it knows none
+ * @param id the ID of the coordinator
+ * @param protocol the version of records and messages; coordinators with different versions cannot read each other's
+ *     log
+ * @param peers the Raft addresses by ID: those of its group if known, otherwise those from {@code --peers}
+ * @param names the voter names in the log by ID; empty for an earlier release, which uses the IDs as names
+ * @param standing the state of its data directory
+ * @param group the name of the group that its directory belongs to; empty if there is none
+ * @param leader the ID of the leader that it knows, possibly its own; empty if it knows no leader
  */
 record Introduction(
         String id,
@@ -27,15 +28,15 @@ record Introduction(
         Standing standing,
         String group,
         String leader) {
-    /** Changes when a coordinator of the release before could not read what this one writes. */
+    /** The protocol version. It changes when the previous release could not read what this release writes. */
     static final int PROTOCOL = 1;
 
-    /** Whether it leads a group, and so knows best who belongs to that. */
+    /** Returns whether the coordinator is the leader, and therefore has the most recent list of members. */
     boolean leads() {
         return leader.equals(id);
     }
 
-    /** The same, with another address for one that it knows. */
+    /** Returns a copy with a different address for one peer. */
     Introduction with(String peer, String address) {
         TreeMap<String, String> known = new TreeMap<>(peers);
         known.put(peer, address);
@@ -53,7 +54,7 @@ record Introduction(
                 .put("leader", leader);
     }
 
-    /** Empty when it cannot be read: it is not of a coordinator of this protocol. */
+    /** Parses a reply. Returns empty if the reply is not from a coordinator with this protocol. */
     static Optional<Introduction> of(JsonObject json) {
         try {
             return Optional.of(new Introduction(

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the other coordinators were last, in a file of the data directory: the group may have changed since somebody wrote down the seeds of
- * this one. Only a help for its next start: without the file it goes by its settings.
+ * Saves the last known addresses of the other coordinators in the data directory, because the group may have changed
+ * since {@code --seeds} was configured. The file is only a hint for the next start. Without it, the coordinator uses
+ * the configured seeds.
  */
 public final class KnownSeeds {
     private static final Logger LOG = LoggerFactory.getLogger(KnownSeeds.class);
@@ -21,7 +22,7 @@ public final class KnownSeeds {
 
     private KnownSeeds() {}
 
-    /** Those that are written down there, and these. */
+    /** Returns the given seeds together with the saved seeds. */
     public static List<String> with(List<String> seeds, Path dataDir) {
         Set<String> all = new TreeSet<>(seeds);
         Path file = dataDir.resolve(FILE);
@@ -35,7 +36,7 @@ public final class KnownSeeds {
         return List.copyOf(all);
     }
 
-    /** Writes them down whenever another coordinator comes. The directory must be in use. */
+    /** Saves the seeds whenever another coordinator joins. The data directory must be open. */
     public static void keep(ClusterBus bus, Path dataDir) {
         Path file = dataDir.resolve(FILE);
         bus.onJoined(member -> {

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the other coordinators listen: each tells the others of its own port. Safe for any thread. */
+/**
+ * Tracks the addresses of one service on the other coordinators. Each coordinator periodically announces its own
+ * address. Thread-safe.
+ */
 public final class Neighbours {
     private static final Logger LOG = LoggerFactory.getLogger(Neighbours.class);
     private static final long TELL_MILLIS = 2000;
@@ -37,11 +40,11 @@ public final class Neighbours {
     }
 
     /**
-     * Knows nobody yet.
+     * Creates the tracker without starting it.
      *
-     * @param messages address that these messages go to
-     * @param id of this coordinator
-     * @param own where clients reach it
+     * @param messages the message address for the announcements
+     * @param id the ID of this coordinator
+     * @param own the address at which clients reach this coordinator
      */
     public Neighbours(Vertx vertx, Lines lines, String messages, String id, Address own) {
         this.vertx = vertx;
@@ -51,7 +54,7 @@ public final class Neighbours {
         this.own = own;
     }
 
-    /** Tells and hears, from now on. */
+    /** Starts sending and receiving announcements. */
     public void start() {
         registration = lines.hear(messages, this::received);
         byte[] message = new BinaryOutput()
@@ -65,29 +68,29 @@ public final class Neighbours {
     private void received(byte[] message) {
         try {
             BinaryInput in = new BinaryInput(message);
-            // What a later release may add behind it is for others.
+            // Trailing bytes are ignored, because a later release may append fields.
             String from = in.getText();
             Address address = new Address(in.getText(), in.getInt());
             if (!from.equals(id)) {
                 heard.put(from, new Heard(address, System.nanoTime()));
             }
         } catch (MalformedEncodingException e) {
-            LOG.warn("Ignored a message that names no port of a coordinator: {}", e.getMessage());
+            LOG.warn("Ignored a malformed address announcement from a coordinator: {}", e.getMessage());
         }
     }
 
-    /** In the order of their ids. */
+    /** Returns the addresses of the other coordinators, sorted by coordinator ID. */
     public List<Address> addresses() {
         return heard.values().stream().filter(Heard::counts).map(Heard::address).toList();
     }
 
-    /** The port of one, while it tells it. */
+    /** Returns the port of a coordinator, unless its announcement has expired. */
     OptionalInt port(String coordinator) {
         Heard one = heard.get(coordinator);
         return one != null && one.counts() ? OptionalInt.of(one.address().port()) : OptionalInt.empty();
     }
 
-    /** Whether its last message is not overdue. */
+    /** Returns whether the coordinator's latest announcement is recent. */
     boolean isHeard(String coordinator) {
         Heard one = heard.get(coordinator);
         return one != null && System.nanoTime() - one.nanos() <= LATELY_NANOS;

@@ -2,7 +2,10 @@ package io.slotkeeper.coordinator.group;
 
 import java.net.InetSocketAddress;
 
-/** Whether two texts of the form {@code host:port} mean the same place. Asks a name server; what is unknown counts as the same. */
+/**
+ * Checks whether two {@code host:port} strings refer to the same endpoint. Performs DNS lookups. A host that cannot be
+ * resolved counts as equal to any host.
+ */
 final class SameAddress {
     private SameAddress() {}
 

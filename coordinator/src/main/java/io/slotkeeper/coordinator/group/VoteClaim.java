@@ -13,17 +13,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks whoever leads for the vote of a coordinator that is added or stands in for a lost one, until it has it. Blocks.
+ * Asks the leader to make a new or replacement coordinator a voter, and retries until that succeeds. Methods block.
  *
- * @param others what the other coordinators say of themselves now, by id
- * @param pause is told why an attempt has failed, and returns when the next one is due
+ * @param others supplies the current state of the other coordinators by ID
+ * @param pause receives the reason for a failed attempt, and returns when the next attempt is due
  */
 record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> others, Consumer<String> pause) {
     private static final long CHANGE_MILLIS = 20_000;
 
     /**
-     * Has the vote of a lost one of the same name taken away, before the new log is opened. The leader would take that log for the lost
-     * one's; Ratis then closes it for good if it has no vote and hears nobody for an election timeout.
+     * Removes a lost coordinator with the same voter name, before the new log is opened. The leader would otherwise
+     * mistake the new log for the lost one. Ratis then closes the new log permanently if it is not a voter and has no
+     * contact for an election timeout.
      */
     void displace() {
         if (isTaken(others.get())) {
@@ -36,16 +37,16 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
     }
 
     /**
-     * Returns when this one holds the whole log, and votes.
+     * Blocks until this coordinator has the whole log and is a voter.
      *
-     * @param logFailed completes with the reason when its log has ended
-     * @throws IllegalStateException then: only another start helps
+     * @param logFailed completes with the reason when the log fails
+     * @throws IllegalStateException if the log fails; only a restart helps then
      */
     void claim(CompletableFuture<String> logFailed) {
-        // After a crash in the middle, the vote of that name may be the lost one's still. Later it can only be this
-        // one's own.
+        // After a crash during a replacement, a voter with this name may still be the lost coordinator. After this
+        // step, it can only be this coordinator.
         insist(logFailed, now -> {
-            // Fails while nobody leads: silence is no proof that the name is free.
+            // Fails while there is no leader: a lack of replies does not prove that the name is free.
             leaderOf(now);
             if (isTaken(now)) {
                 ask(now, "expel");
@@ -57,13 +58,13 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
     private void insist(CompletableFuture<String> logFailed, Consumer<Map<String, Introduction>> step) {
         for (Optional<String> failure = attempt(step); failure.isPresent(); failure = attempt(step)) {
             if (logFailed.isDone()) {
-                throw new IllegalStateException("coordinator " + self.id() + " got no vote: " + logFailed.join());
+                throw new IllegalStateException("coordinator " + self.id() + " could not become a voter: " + logFailed.join());
             }
             pause.accept(failure.get());
         }
     }
 
-    /** Why it has failed, if it has. */
+    /** Runs one attempt, and returns the reason if it failed. */
     private Optional<String> attempt(Consumer<Map<String, Introduction>> step) {
         try {
             step.accept(others.get());
@@ -86,7 +87,7 @@ record VoteClaim(Lines lines, Voter self, Supplier<Map<String, Introduction>> ot
                 .map(Introduction::leader)
                 .filter(name -> !name.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the others have no leader"));
+                .orElseThrow(() -> new IllegalStateException("the other coordinators have no leader"));
     }
 
     private void ask(Map<String, Introduction> now, String what) {

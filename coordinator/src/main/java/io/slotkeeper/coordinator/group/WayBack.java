@@ -12,15 +12,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether the release before may still be needed: it runs somewhere, or {@code --keep-way-back} is set. It does not understand the names of
- * coordinators that were added or have moved. Blocks.
+ * Checks whether the previous release may still be needed, because a coordinator runs it or has {@code --keep-way-back}
+ * set. That release does not understand the voter names of coordinators that were added or changed their address.
+ * Methods block.
  */
 final class WayBack {
     private static final long ASK_MILLIS = 500;
 
     private WayBack() {}
 
-    /** Why nobody may be added or move now, if so. Those that do not answer do not count. */
+    /**
+     * Returns the reason why no coordinator may be added or change its address now, if there is one. Coordinators that
+     * do not respond are ignored.
+     */
     static Optional<String> obstacle(Lines lines, List<Voter> voters) {
         TreeMap<String, Future<Boolean>> asked = new TreeMap<>();
         voters.forEach(voter -> asked.put(
@@ -35,7 +39,6 @@ final class WayBack {
         return keepers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "there would be no way back to the release before, which knows no coordinators that were added"
-                                + " or have moved; first restart without --keep-way-back, or upgrade: " + keepers);
+                        "this would prevent a rollback to the previous release, which does not support coordinators that were added" + " or changed their address; first upgrade these coordinators, or restart them without --keep-way-back: " + keepers);
     }
 }

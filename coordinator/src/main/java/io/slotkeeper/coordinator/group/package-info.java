@@ -1,2 +1,5 @@
-/** How coordinators of one group recognise each other before their logs meet, and how a lost one is replaced. */
+/**
+ * Manages the group of coordinators: how they verify each other before opening their Raft logs, and how a coordinator
+ * is added, removed or replaced.
+ */
 package io.slotkeeper.coordinator.group;

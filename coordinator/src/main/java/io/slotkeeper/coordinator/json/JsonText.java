@@ -15,7 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Trees of JSON nodes as bytes, and back. Stateless. */
+/** Converts Jackson JSON trees to and from bytes. Stateless. */
 public final class JsonText {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonFactory STREAMS = JsonFactory.builder()
@@ -24,7 +24,7 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** In UTF-8, without blanks; raw values as they are. */
+    /** Writes compact JSON in UTF-8. Raw values are copied unchanged. */
     public static byte[] write(JsonNode json) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonParser tokens = json.traverse();
@@ -38,21 +38,22 @@ public final class JsonText {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a tree of JSON nodes cannot fail to be written", e);
+            throw new UncheckedIOException("unexpected failure while writing a JSON tree to memory", e);
         }
         return bytes.toByteArray();
     }
 
     /**
-     * Reads one value; the missing node where there are only blanks.
+     * Reads one JSON value. Returns the missing node if the input contains only whitespace.
      *
-     * @throws IOException if it is not JSON, names a field twice, is nested more than 1,000 deep, or is followed by more
+     * @throws IOException if the input is not JSON, has a duplicate field, is nested more than 1,000 levels deep, or
+     *     has trailing content
      */
     public static JsonNode read(byte[] bytes) throws IOException {
         try (JsonParser parser = STREAMS.createParser(bytes)) {
             JsonNode json = parser.nextToken() == null ? NODES.missingNode() : value(parser);
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "more follows the first value", parser.currentTokenLocation());
+                throw new JsonParseException(parser, "unexpected content after the first value", parser.currentTokenLocation());
             }
             return json;
         }

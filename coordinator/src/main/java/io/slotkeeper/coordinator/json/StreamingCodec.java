@@ -4,7 +4,10 @@ import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.core.spi.JsonFactory;
 import io.vertx.core.spi.json.JsonCodec;
 
-/** Has Vert.x use the codec that it uses where Jackson's data binding is missing. Found as a service. */
+/**
+ * Makes Vert.x use its streaming JSON codec, which is its fallback when Jackson's data binding is missing. Vert.x loads
+ * this class as a service.
+ */
 public final class StreamingCodec implements JsonFactory {
     private static final JsonCodec CODEC = new JacksonCodec();
 

@@ -1,5 +1,6 @@
 /**
- * JSON by Jackson's streaming parts and its tree, without an {@code ObjectMapper}: the classes of that take 5 MiB, and a coordinator binds no
- * objects. {@code JsonNode.toString()} would load them too.
+ * JSON support that uses only Jackson's streaming API and tree model. It avoids {@code ObjectMapper}, whose classes
+ * take 5 MiB, because a coordinator does no data binding. Avoid {@code JsonNode.toString()}, which also loads those
+ * classes.
  */
 package io.slotkeeper.coordinator.json;

@@ -19,11 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * What each node has to do now, by its agent's last word, and all together over the last hour. Every coordinator hears the same, so it does not
- * matter which one people look at. {@link #listen} and {@link #observe} belong to the control loop's context; the rest is safe for any thread.
+ * Tracks the current load of each node, as last reported by its agent, and the cluster-wide metrics of the last hour.
+ * All coordinators receive the same heartbeats, so they all show the same values.
+ *
+ * <p>{@link #listen} and {@link #observe} must be called on the control loop's context. The other methods are
+ * thread-safe.
  */
 public final class ClusterLoad {
-    /** Agents tell every two seconds. */
+    /** How long a load report stays valid. Agents send one every two seconds. */
     private static final long COUNTS_FOR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String PLANNED = "SWITCHOVER_REQUESTED";
@@ -39,12 +42,12 @@ public final class ClusterLoad {
         }
     }
 
-    /** Hears the leader from now on. */
+    /** Starts receiving the control loop delay that the leader broadcasts. */
     public void listen(Lines lines) {
         lines.hear(AddressNames.LEADER_DELAY, this::leaderTold);
     }
 
-    /** A heartbeat has brought a measurement. */
+    /** Records the load measurement from a heartbeat. */
     public void told(NodeLoad load) {
         nodes.put(load.agent(), new Heard(load, System.nanoTime()));
     }
@@ -56,15 +59,15 @@ public final class ClusterLoad {
         }
     }
 
-    /** The control loop of this coordinator was late. */
+    /** Records a delay of this coordinator's control loop. */
     public void delayed(long millis) {
         delayMillis = Math.max(delayMillis, millis);
     }
 
     /**
-     * Takes a look at the cluster, once a second.
+     * Samples the cluster-wide metrics. Called once per second.
      *
-     * @param leads whether this coordinator does; then it tells the others how late its control loop was
+     * @param leads whether this coordinator is the leader; the leader broadcasts the delay of its control loop
      */
     public void observe(ClusterOverview overview, List<HistoryEntry> history, boolean leads, Lines lines) {
         if (leads) {
@@ -96,7 +99,10 @@ public final class ClusterLoad {
         nodes.values().removeIf(heard -> !heard.counts());
     }
 
-    /** Also those of before this coordinator started: the log has them. */
+    /**
+     * Counts new failovers in the history. This includes failovers from before this coordinator started, because the
+     * log has them.
+     */
     private void countFailovers(List<HistoryEntry> history) {
         for (int i = history.size() - 1; i >= 0 && history.get(i).sequence() > lastSequence; i--) {
             HistoryEntry entry = history.get(i);
@@ -112,19 +118,19 @@ public final class ClusterLoad {
         hour.add(figure, value, atMillis, System.currentTimeMillis());
     }
 
-    /** Empty when no agent has told it. */
+    /** Sums a metric over the selected nodes. Returns empty if no agent has reported the metric. */
     private OptionalLong sum(ClusterOverview overview, Predicate<NodeStatus> which, String figure) {
-        List<Long> told = overview.nodes().stream()
+        List<Long> values = overview.nodes().stream()
                 .filter(which)
                 .flatMap(node -> of(node.agent()).stream())
                 .flatMap(load -> Optional.ofNullable(load.figures().get(figure)).stream())
                 .toList();
-        return told.isEmpty()
+        return values.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(told.stream().mapToLong(Long::longValue).sum());
+                : OptionalLong.of(values.stream().mapToLong(Long::longValue).sum());
     }
 
-    /** What an agent has told of its node in the last seconds. */
+    /** Returns the load that an agent has reported for its node in the last ten seconds. */
     public Optional<NodeLoad> of(String agent) {
         return Optional.ofNullable(nodes.get(agent)).filter(Heard::counts).map(Heard::load);
     }

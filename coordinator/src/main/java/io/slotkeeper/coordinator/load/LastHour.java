@@ -5,39 +5,39 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Figures of the whole cluster over the last hour, one value for every ten seconds: a ring, so it never grows. Lost with the coordinator.
- * Safe for any thread.
+ * Stores cluster-wide metrics for the last hour, with one value per ten seconds. The values are kept in fixed-size ring
+ * buffers in memory, and are lost when the coordinator stops. Thread-safe.
  */
 public final class LastHour {
-    /** How long one value counts. */
+    /** The time span that one value covers. */
     public static final long STEP_MILLIS = 10_000;
-    /** How many there are of each figure. */
+    /** The number of values per metric. */
     public static final int STEPS = 360;
-    /** Nobody has told the value of this step. */
+    /** The value of a step without samples. */
     public static final long UNKNOWN = -1;
 
-    /** What becomes of several readings within one step. */
+    /** How the samples within one step are aggregated. */
     private enum Reading {
         SUM,
         MOST,
         MEAN
     }
 
-    /** What is kept. */
+    /** The metrics that are stored. */
     public enum Figure {
-        /** Finished ones; switchovers, which are planned, do not count. */
+        /** Completed failovers. Switchovers are planned, and are not counted. */
         FAILOVERS(Reading.SUM),
-        /** Of the replica that is furthest behind. */
+        /** The largest replication lag of any replica. */
         LAG_BYTES(Reading.MOST),
-        /** Of all primaries. */
+        /** The memory usage of all primaries. */
         MEMORY_BYTES(Reading.MEAN),
-        /** Of all primaries. */
+        /** The number of keys on all primaries. */
         KEYS(Reading.MEAN),
-        /** Of all primaries. */
+        /** The commands per second on all primaries. */
         OPERATIONS_PER_SECOND(Reading.MEAN),
-        /** Of all nodes. */
+        /** The client connections on all nodes. */
         CLIENTS(Reading.MEAN),
-        /** By how much the control loop of the leader was late; unknown while nobody led. */
+        /** The delay of the leader's control loop. Unknown while there is no leader. */
         LEADER_DELAY_MILLIS(Reading.MOST);
 
         private final Reading reading;
@@ -47,7 +47,7 @@ public final class LastHour {
         }
     }
 
-    /** One figure. A place counts for the step that it was last written in. */
+    /** The ring buffer of one metric. Each position is valid only for the step in which it was last written. */
     private static final class Ring {
         private final long[] steps = new long[STEPS];
         private final long[] values = new long[STEPS];
@@ -79,7 +79,7 @@ public final class LastHour {
         Arrays.stream(Figure.values()).forEach(figure -> rings.put(figure, new Ring()));
     }
 
-    /** Takes a reading in, 0 or more; one that is older than an hour is passed over. */
+    /** Adds a sample, which must not be negative. A sample that is older than an hour is ignored. */
     public synchronized void add(Figure figure, long value, long atMillis, long nowMillis) {
         if (atMillis / STEP_MILLIS > nowMillis / STEP_MILLIS - STEPS) {
             rings.get(figure).add(atMillis / STEP_MILLIS, value, figure.reading);
@@ -87,7 +87,8 @@ public final class LastHour {
     }
 
     /**
-     * The values of a figure, oldest first, the last one of the step that is under way; {@link #UNKNOWN} where nothing was told.
+     * Returns the values of a metric, oldest first. The last value belongs to the current step, and a step without
+     * samples is {@link #UNKNOWN}.
      *
      * @return {@link #STEPS} values
      */

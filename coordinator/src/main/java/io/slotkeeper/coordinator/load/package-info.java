@@ -1,2 +1,5 @@
-/** What the cluster has to do, now and over the last hour, for people who watch it. No decision hangs on it. */
+/**
+ * Tracks the load of the cluster, now and over the last hour. The data is for display only, and no decision depends on
+ * it.
+ */
 package io.slotkeeper.coordinator.load;

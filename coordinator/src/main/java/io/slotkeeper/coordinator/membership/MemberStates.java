@@ -15,9 +15,9 @@ public final class MemberStates {
     /** The state of one member. */
     public enum State {
         JOINED,
-        /** It was a member, and has stopped or become unreachable. */
+        /** The process was a member, and has stopped or become unreachable. */
         LEFT,
-        /** It has not been a member since this coordinator started. */
+        /** The process has not been a member since this coordinator started. */
         UNKNOWN
     }
 

@@ -2,12 +2,12 @@ package io.slotkeeper.coordinator.notify;
 
 import java.io.IOException;
 
-/** One way to tell somebody. Blocks. */
+/** A destination for notifications. Calls block. */
 interface Delivery {
     /**
-     * Tells it once.
+     * Makes one attempt to deliver a notification.
      *
-     * @throws IOException if it was not taken; the message holds no secret
+     * @throws IOException if the delivery failed; the message contains no secret
      */
     void deliver(String json) throws IOException, InterruptedException;
 }

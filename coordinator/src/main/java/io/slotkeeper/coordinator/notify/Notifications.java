@@ -18,15 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of entries of the history while this coordinator leads, in their order. Each delivery has a thread of its own, so one that is down holds up no other. The history is the queue: nothing
- * else is kept. A new leader begins some seconds before its time, since its predecessor may have died with the news; so an entry may be told twice, and has the
- * same cluster and sequence then.
+ * Sends notifications for history events, in order, while this coordinator is the leader. Each destination has its own
+ * thread, so a destination that is down does not delay the others. The history serves as the queue, and nothing else is
+ * stored.
+ *
+ * <p>A new leader also sends the events of the last few seconds before its term, because the previous leader may have
+ * died before sending them. An event can therefore be delivered twice. Duplicates have the same cluster and sequence
+ * number.
  */
 public final class Notifications implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
     private static final long LOOK_MILLIS = 500;
     private static final long OVERLAP_MILLIS = 15_000;
-    /** Before each further attempt. */
+    /** The backoff before each retry. */
     private static final List<Long> PAUSES_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
 
     private final NotifyOptions options;
@@ -38,10 +42,10 @@ public final class Notifications implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     /**
-     * Tells nobody yet.
+     * Creates the sender without starting it.
      *
-     * @param state as applied last
-     * @param leads whether this coordinator leads
+     * @param state supplies the last applied state
+     * @param leads whether this coordinator is the leader
      */
     public Notifications(
             NotifyOptions options, Supplier<ClusterState> state, BooleanSupplier leads, MeterRegistry registry) {
@@ -63,10 +67,10 @@ public final class Notifications implements AutoCloseable {
         options.command().map(Program::new).ifPresent(deliveries::add);
     }
 
-    /** Begins, if there is anybody to tell. */
+    /** Starts one thread for each configured destination. */
     public void start() {
         for (Delivery delivery : deliveries) {
-            // An alert on an increase misses the first loss unless the counter was there before.
+            // Register the counter now: an alert on its increase would miss the first loss otherwise.
             counter("lost");
             Thread thread = new Thread(() -> run(delivery), "notifications");
             thread.setDaemon(true);
@@ -84,26 +88,27 @@ public final class Notifications implements AutoCloseable {
         OptionalLong told = OptionalLong.empty();
         try {
             while (true) {
-                // The rhythm of messages: one look tells of all that has come since the last.
+                // Each poll sends all events that were added since the previous poll.
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
                 if (leads.getAsBoolean()) {
                     told = OptionalLong.of(tellNews(delivery, told));
                 } else if (told.isPresent()) {
-                    // What has waited for a slow delivery may be too old for the next leader.
+                    // Send the backlog after losing the leadership: events that waited for a slow destination may be
+                    // too old for the next leader.
                     tellNews(delivery, told);
                     told = OptionalLong.empty();
                 }
             }
         } catch (InterruptedException e) {
-            // The coordinator ends.
+            // The coordinator is shutting down.
         }
     }
 
     /**
-     * Tells what has come since.
+     * Sends the events that were added since the last call.
      *
-     * @param told the newest entry that was looked at; empty when this coordinator has just begun to lead
-     * @return the newest one now
+     * @param told the sequence number of the last processed event; empty if this coordinator has just become the leader
+     * @return the sequence number of the newest event
      */
     private long tellNews(Delivery delivery, OptionalLong told) throws InterruptedException {
         ClusterState now = state.get();
@@ -128,12 +133,12 @@ public final class Notifications implements AutoCloseable {
                 return;
             } catch (IOException | IllegalArgumentException e) {
                 if (attempt == pauses.size()) {
-                    LOG.warn("{} of the history was told to nobody: {}", entry.code(), e.getMessage());
+                    LOG.warn("Dropped notification {} after {} attempts: {}", entry.code(), attempt + 1, e.getMessage());
                     counter("lost").increment();
                     return;
                 }
-                LOG.info("{} of the history will be told again: {}", entry.code(), e.getMessage());
-                // Whoever takes the messages may be back by then.
+                LOG.info("Could not deliver notification {}, and will retry: {}", entry.code(), e.getMessage());
+                // Back off, so that the receiver has time to recover.
                 TimeUnit.MILLISECONDS.sleep(pauses.get(attempt));
             }
         }
@@ -141,7 +146,7 @@ public final class Notifications implements AutoCloseable {
 
     private Counter counter(String outcome) {
         return Counter.builder("slotkeeper.notifications")
-                .description("entries of the history that were told to the webhook or the command")
+                .description("notifications of history events for the webhook or the command, by outcome")
                 .tag("outcome", outcome)
                 .register(registry);
     }

@@ -9,14 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who is told of what.
+ * Specifies where notifications are sent, and for which events.
  *
- * @param webhook file that holds an http or https address in one line; it may bear a secret, so it is in no setting
- * @param command program that is run for each, with what has happened on its standard input
- * @param codes reason codes of the history that are told
+ * @param webhook a file that contains an HTTP or HTTPS URL on one line; the URL is not a setting, because it may
+ *     contain a secret
+ * @param command a program that is run for each event, with the event on its standard input
+ * @param codes the reason codes of the history events to send
  */
 public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<String> codes) {
-    /** What somebody may have to get up for, and its end. */
+    /** The default codes: events that may need the operator's immediate attention, and the recovery from them. */
     public static final Set<String> USUAL = Stream.concat(
                     Stream.of(
                             "PRIMARY_CRASHED",
@@ -41,13 +42,13 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                     Stream.of(MoveProblem.values()).map(MoveProblem::name))
             .collect(Collectors.toUnmodifiableSet());
 
-    /** Nobody is told of anything. */
+    /** Options that disable notifications. */
     public static final NotifyOptions NONE = new NotifyOptions(Optional.empty(), Optional.empty(), Set.of());
 
     /**
-     * Checks the file of a webhook.
+     * Checks that the webhook file contains a valid URL.
      *
-     * @throws IllegalArgumentException naming the file, and never what it holds
+     * @throws IllegalArgumentException if it does not; the message names the file, but never its content
      */
     public static void requireAddress(Path file) {
         try {

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program, which reads from its standard input what has happened: nothing of it becomes part of a command line. */
+/**
+ * Delivers a notification by running a program. The event is passed on standard input, and never becomes part of a
+ * command line.
+ */
 record Program(Path file) implements Delivery {
     private static final long PATIENCE_SECONDS = 30;
 
@@ -19,22 +22,22 @@ record Program(Path file) implements Delivery {
         try {
             tell(process, json);
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(file + " did not end within " + PATIENCE_SECONDS + " s, and was ended");
+                throw new IOException(file + " did not exit within " + PATIENCE_SECONDS + " s and was killed");
             }
             if (process.exitValue() != 0) {
-                throw new IOException(file + " ended with exit code " + process.exitValue());
+                throw new IOException(file + " failed with exit code " + process.exitValue());
             }
         } finally {
             process.destroyForcibly();
         }
     }
 
-    /** Some need not read it to know what to do. */
+    /** Writes the event to the program's standard input. The program does not have to read it. */
     private static void tell(Process process, String json) {
         try (OutputStream in = process.getOutputStream()) {
             in.write((json + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException ended) {
-            // Its exit code says whether that was right.
+            // The program closed its input early. Its exit code decides whether the delivery succeeded.
         }
     }
 }

@@ -15,13 +15,16 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
 
-/** Posts to the address that a file holds at that moment. The address may bear a secret: messages name its host only. */
+/**
+ * Delivers a notification by HTTP POST. The URL is read from a file for each delivery. The URL may contain a secret, so
+ * messages name only its host.
+ */
 final class Webhook implements Delivery {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int FIRST_REFUSAL = 300;
 
     private final Path file;
-    /** Some servers hang up on the offer of HTTP/2 without TLS. */
+    /** Uses HTTP/1.1, because some servers close the connection when offered HTTP/2 without TLS. */
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(PATIENCE)
@@ -31,7 +34,11 @@ final class Webhook implements Delivery {
         this.file = file;
     }
 
-    /** @throws IllegalArgumentException naming the file when it holds no such address */
+    /**
+     * Reads the URL from the file.
+     *
+     * @throws IllegalArgumentException if the file does not contain an HTTP or HTTPS URL; the message names the file
+     */
     static URI address(Path file) throws IOException {
         try {
             URI address = URI.create(SavedText.decode(Files.readAllBytes(file)).strip());
@@ -41,7 +48,7 @@ final class Webhook implements Delivery {
                 return address;
             }
         } catch (IllegalArgumentException | MalformedEncodingException e) {
-            // Its message would show the address.
+            // Drop the cause, because its message would reveal the URL.
             throw wrong(file);
         }
         throw wrong(file);
@@ -49,7 +56,7 @@ final class Webhook implements Delivery {
 
     private static IllegalArgumentException wrong(Path file) {
         return new IllegalArgumentException(
-                file + " must hold an address that begins with https:// or http:// in one line");
+                file + " must contain one line with a URL that begins with https:// or http://");
     }
 
     @Override
@@ -63,13 +70,13 @@ final class Webhook implements Delivery {
             request.header("Authorization", basicAuthorization(address.getUserInfo()));
         }
         try {
-            // The time limit ends with the headers, so nobody waits for the body.
+            // The timeout covers only the response headers, so do not wait for the body.
             HttpResponse<InputStream> response =
                     client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             int status = response.statusCode();
             if (status >= FIRST_REFUSAL) {
-                throw new IOException("it answered with status " + status);
+                throw new IOException("the server responded with status " + status);
             }
         } catch (IOException e) {
             throw new IOException(
@@ -79,7 +86,7 @@ final class Webhook implements Delivery {
         }
     }
 
-    /** The HTTP client ignores the login in a URL, but may quote the URL in an exception. */
+    /** Removes the credentials from a URL. The HTTP client ignores them, but may quote the URL in an exception. */
     private static URI withoutLogin(URI address) {
         return address.getRawUserInfo() == null
                 ? address

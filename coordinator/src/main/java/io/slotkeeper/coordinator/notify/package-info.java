@@ -1,2 +1,2 @@
-/** Tells people and programs outside of what has happened. */
+/** Sends notifications about history events to a webhook or an external program. */
 package io.slotkeeper.coordinator.notify;

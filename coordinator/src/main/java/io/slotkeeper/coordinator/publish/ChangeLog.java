@@ -4,21 +4,22 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The newest changes by version, a fixed number of them: what a subscriber needs to go on after a short absence.
+ * A ring buffer of the most recent slot map changes, indexed by version. It lets a subscriber resume after a short
+ * disconnect.
  *
- * <p>One thread at a time appends; any thread reads, without locks.
+ * <p>One thread at a time may append. Any thread may read, without locks.
  */
 public final class ChangeLog {
-    /** How many changes a coordinator keeps. */
+    /** The number of changes that a coordinator keeps. */
     public static final int DEFAULT_CAPACITY = 4096;
 
     private final AtomicReferenceArray<MapFrame> ring;
     private volatile long head;
 
     /**
-     * An empty log at version 0.
+     * Creates an empty log at version 0.
      *
-     * @param capacity how many changes to keep, at least 1
+     * @param capacity the number of changes to keep, at least 1
      */
     public ChangeLog(int capacity) {
         if (capacity < 1) {
@@ -27,26 +28,26 @@ public final class ChangeLog {
         ring = new AtomicReferenceArray<>(capacity);
     }
 
-    /** The newest version, of a change or of the map that the log began with. */
+    /** Returns the newest version: that of the last change, or that of the map at which the log started. */
     public long head() {
         return head;
     }
 
     /**
-     * Adds the next change and forgets the oldest when full.
+     * Appends the next change. Drops the oldest change if the log is full.
      *
-     * @throws IllegalArgumentException if its version does not follow {@link #head()}
+     * @throws IllegalArgumentException if the change's version does not follow {@link #head()}
      */
     public void append(MapFrame change) {
         if (change.version() != head + 1) {
             throw new IllegalArgumentException(
-                    "change " + change.version() + " does not follow " + head + "; begin anew at its version");
+                    "change " + change.version() + " does not follow " + head + "; reset the change log to its version");
         }
         ring.set(index(change.version()), change);
         head = change.version();
     }
 
-    /** Forgets all changes: the map is now at this version without anyone knowing how it came there. */
+    /** Drops all changes and restarts the log at a version whose preceding changes are unknown. */
     public void beginAt(long version) {
         for (int i = 0; i < ring.length(); i++) {
             ring.set(i, null);
@@ -54,13 +55,13 @@ public final class ChangeLog {
         head = version;
     }
 
-    /** The change that led to a version, unless it is too old, or not known. */
+    /** Returns the change that produced a version, unless that change is too old or unknown. */
     public Optional<MapFrame> change(long version) {
         MapFrame frame = version < 1 ? null : ring.get(index(version));
         return frame == null || frame.version() != version ? Optional.empty() : Optional.of(frame);
     }
 
-    /** Whether every change after this version is here, up to the newest. */
+    /** Returns whether the log contains every change after the given version. */
     public boolean reachesBackTo(long version) {
         long newest = head;
         return version == newest

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What publishing reports to Micrometer. Safe for any thread. */
+/** The Micrometer metrics of slot map publishing. Thread-safe. */
 public final class CoordinatorMetrics {
     private final AtomicLong subscribers = new AtomicLong();
     private final AtomicLong bufferedBytes = new AtomicLong();
@@ -19,15 +19,15 @@ public final class CoordinatorMetrics {
 
     public CoordinatorMetrics(MeterRegistry registry) {
         gauge(registry, "slotkeeper.subscribers", "open slot map streams", subscribers);
-        gauge(registry, "slotkeeper.subscribers.buffered.bytes", "frames not yet taken by sockets", bufferedBytes);
-        gauge(registry, "slotkeeper.map.version", "version of the slot map published here", mapVersion);
+        gauge(registry, "slotkeeper.subscribers.buffered.bytes", "bytes of frames that are queued for subscriber sockets", bufferedBytes);
+        gauge(registry, "slotkeeper.map.version", "version of the slot map that this coordinator has published", mapVersion);
         changes = sent(registry, MapFrame.Type.CHANGE);
         snapshots = sent(registry, MapFrame.Type.SNAPSHOT);
         slowReaderSnapshots = Counter.builder("slotkeeper.slow.reader.snapshots")
                 .description("snapshots that replaced the backlog of a slow reader")
                 .register(registry);
         publishTime = Timer.builder("slotkeeper.publish")
-                .description("from an applied change to the last socket")
+                .description("time from applying a slot map change to writing it to the last subscriber socket")
                 .publishPercentileHistogram()
                 .register(registry);
     }
@@ -38,7 +38,7 @@ public final class CoordinatorMetrics {
 
     private static Counter sent(MeterRegistry registry, MapFrame.Type type) {
         return Counter.builder("slotkeeper.frames.sent")
-                .description("frames handed to sockets")
+                .description("frames written to subscriber sockets, by type")
                 .tag("type", type.label())
                 .register(registry);
     }
@@ -72,12 +72,12 @@ public final class CoordinatorMetrics {
         publishTime.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Open streams now. */
+    /** Returns the number of open streams. */
     public long subscriberCount() {
         return subscribers.get();
     }
 
-    /** Bytes of frames that sockets have not taken yet, over all streams. */
+    /** Returns the bytes of frames that are queued for sockets, summed over all streams. */
     public long buffered() {
         return bufferedBytes.get();
     }

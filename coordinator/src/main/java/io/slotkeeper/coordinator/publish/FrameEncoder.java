@@ -15,13 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
-/** Writes the JSON frames of docs/protocol.md. Stateless and safe for any thread. */
+/** Encodes the JSON frames specified in docs/protocol.md. Stateless and thread-safe. */
 public final class FrameEncoder {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private FrameEncoder() {}
 
-    /** The frame that holds the whole map. */
+    /** Encodes the whole map as a snapshot frame. */
     public static MapFrame snapshot(SlotMap map) {
         ObjectNode frame = frame(MapFrame.Type.SNAPSHOT, map.version());
         frame.set("shards", shards(map.shards(), map));
@@ -30,9 +30,9 @@ public final class FrameEncoder {
     }
 
     /**
-     * The frame that holds one change.
+     * Encodes one change as a change frame.
      *
-     * @param after the map after it
+     * @param after the map after the change
      */
     public static MapFrame change(SlotMapDelta delta, SlotMap after) {
         ObjectNode frame = frame(MapFrame.Type.CHANGE, delta.version());
@@ -44,7 +44,7 @@ public final class FrameEncoder {
         return encoded(MapFrame.Type.CHANGE, delta.version(), frame);
     }
 
-    /** A shard of a map as it stands in frames and in the REST interface. */
+    /** Encodes a shard in the format of frames and of the REST API. */
     public static ObjectNode shard(Shard shard, SlotMap map) {
         ObjectNode json = JSON.objectNode().put("id", shard.id()).put("epoch", shard.epoch());
         json.set("slots", slots(shard.slots()));
@@ -55,7 +55,7 @@ public final class FrameEncoder {
         return json;
     }
 
-    /** Slots as they stand in frames: ranges with both ends. */
+    /** Encodes slots as ranges, each with its first and last slot. */
     public static ArrayNode slots(SlotSet slots) {
         ArrayNode array = JSON.arrayNode();
         slots.ranges().forEach(range -> array.addArray().add(range.first()).add(range.last()));
@@ -70,7 +70,7 @@ public final class FrameEncoder {
         return array;
     }
 
-    /** A node of a map as it stands in frames. */
+    /** Encodes a node in the format of frames. */
     public static ObjectNode node(Node node, SlotMap map) {
         ObjectNode json = JSON.objectNode()
                 .put("id", node.id().hex())

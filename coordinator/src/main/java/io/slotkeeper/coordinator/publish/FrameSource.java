@@ -2,23 +2,23 @@ package io.slotkeeper.coordinator.publish;
 
 import java.util.Optional;
 
-/** Where subscribers take their frames from. Safe for any thread. */
+/** Provides the frames that subscribers send. Thread-safe. */
 interface FrameSource {
-    /** The newest published version. */
+    /** Returns the newest published version. */
     long head();
 
-    /** The change that led to a version, unless it is no longer kept. */
+    /** Returns the change that produced a version, unless it is no longer kept. */
     Optional<MapFrame> change(long version);
 
-    /** Whether all changes after a version are kept. */
+    /** Returns whether all changes after a version are kept. */
     boolean reachesBackTo(long version);
 
-    /** Whether nobody can have a newer version: this coordinator leads. */
+    /** Returns whether this coordinator is the leader, in which case no client can have a newer version. */
     boolean authoritative();
 
-    /** Whether this coordinator would hear of a newer version. */
+    /** Returns whether this coordinator is in contact with a leader, and therefore receives new versions. */
     boolean inTouch();
 
-    /** The newest map. */
+    /** Returns a snapshot frame of the newest map. */
     MapFrame snapshot();
 }

@@ -4,15 +4,15 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 
 /**
- * One encoded message about the slot map. Encoded once and shared by all receivers; safe for any thread.
+ * An encoded message about the slot map. A frame is encoded once and shared by all receivers. Thread-safe.
  *
  * @param type snapshot or change
- * @param version version of the slot map after it
+ * @param version the version of the slot map after this frame
  * @param text the JSON document
- * @param bytes the same in UTF-8; not to be modified
+ * @param bytes the JSON document in UTF-8; must not be modified
  */
 public record MapFrame(Type type, long version, String text, Buffer bytes) {
-    /** What a frame holds. */
+    /** The kind of content in a frame. */
     public enum Type {
         /** The whole map. */
         SNAPSHOT("snapshot"),
@@ -25,13 +25,13 @@ public record MapFrame(Type type, long version, String text, Buffer bytes) {
             this.label = label;
         }
 
-        /** The value of the JSON field {@code type}. */
+        /** Returns the value of the JSON field {@code type}. */
         public String label() {
             return label;
         }
     }
 
-    /** The frame as the event bus carries it: a new object with every call, which the receiver may keep. */
+    /** Returns the frame as an event-bus message. Every call creates a new object, which the receiver may keep. */
     public JsonObject toJson() {
         return new JsonObject(text);
     }

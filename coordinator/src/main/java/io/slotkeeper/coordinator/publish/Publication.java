@@ -3,17 +3,20 @@ package io.slotkeeper.coordinator.publish;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
-/** Counts the groups that have yet to serve a change, and tells when the last one has. */
+/**
+ * Counts the subscriber groups that still have to send a change, and reports the elapsed time when the last group has
+ * finished.
+ */
 final class Publication {
     private final AtomicInteger groupsLeft;
     private final long startNanos;
     private final LongConsumer served;
 
     /**
-     * Starts the clock.
+     * Starts tracking one change.
      *
-     * @param groups number of groups to serve; with 0 it is served at once
-     * @param served gets the nanoseconds that it took, on the event loop of the last group
+     * @param groups the number of groups; with 0, the callback runs immediately
+     * @param served receives the elapsed nanoseconds, on the event loop of the last group
      */
     Publication(int groups, long startNanos, LongConsumer served) {
         this.groupsLeft = new AtomicInteger(groups);

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has an agent publish each change of the slot map on a channel of Redis, one after the other. Whoever listens there gets no snapshots, since
- * the servers would pass each of them on to all others; a change that no agent can publish is missing. Used on one event loop.
+ * Publishes each slot map change on a Redis Pub/Sub channel, in order, through an agent. Snapshots are not published
+ * there, because the servers would forward each snapshot to all other nodes. A change that no agent can publish is
+ * dropped. Use an instance on one event loop.
  */
 public final class RedisChannel {
     private static final Logger LOG = LoggerFactory.getLogger(RedisChannel.class);
@@ -26,7 +27,9 @@ public final class RedisChannel {
     private static final int MOST_WAITING = 1000;
     private static final int ATTEMPTS = 3;
     private static final long CALM_MILLIS = 50;
-    /** Of so many moments one is taken, calm or not. */
+    /**
+     * The maximum number of quiet periods to wait. After that, changes are published even if the cluster is still busy.
+     */
     private static final int MOMENTS = 20;
 
     private final Vertx vertx;
@@ -37,14 +40,18 @@ public final class RedisChannel {
     private boolean calm;
     private int waiting;
 
-    /** @param map the newest one */
+    /**
+     * Creates the channel.
+     *
+     * @param map supplies the newest slot map
+     */
     public RedisChannel(Vertx vertx, Lines lines, Supplier<SlotMap> map) {
         this.vertx = vertx;
         this.lines = lines;
         this.map = map;
     }
 
-    /** Returns at once. */
+    /** Queues a change for publishing, and returns immediately. */
     public void published(MapFrame frame) {
         if (frame.type() == MapFrame.Type.CHANGE && waiting < MOST_WAITING) {
             waiting++;
@@ -56,7 +63,10 @@ public final class RedisChannel {
         }
     }
 
-    /** A failover needs the processors; the streams of the coordinators do not wait for its end. */
+    /**
+     * Delays publishing until no change has arrived for a short period and no shard is failing over. A failover needs
+     * the CPU, and the coordinators' own streams deliver changes without this delay.
+     */
     private void awaitCalm(int moments) {
         calm = true;
         vertx.setTimer(CALM_MILLIS, timer -> {
@@ -76,7 +86,7 @@ public final class RedisChannel {
         return shard.state() == ShardState.FAILING_OVER;
     }
 
-    /** Nodes that clients use come first. */
+    /** Returns the nodes whose agents are asked to publish. Active primaries, which clients use, come first. */
     private List<Node> publishers() {
         List<Shard> shards = List.copyOf(map.get().shards());
         Stream<Node> primaries = shards.stream()
@@ -88,7 +98,7 @@ public final class RedisChannel {
 
     private Future<Void> ask(MapFrame frame, Iterator<Node> publishers) {
         if (!publishers.hasNext()) {
-            LOG.debug("Nobody could publish version {} on the channel of Redis.", frame.version());
+            LOG.debug("No agent could publish version {} on the Redis Pub/Sub channel.", frame.version());
             return Future.succeededFuture();
         }
         String agent = publishers.next().agent();

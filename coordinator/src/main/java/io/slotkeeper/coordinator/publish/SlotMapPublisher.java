@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes every change of the slot map to WebSocket subscribers and, when this coordinator leads, to the event bus.
+ * Publishes every change of the slot map to WebSocket subscribers. The leader also publishes to the event bus.
  *
- * <p>{@link #published} and {@link #replaced} are called from one thread at a time, in the order of versions; everything
- * else may be called from any thread.
+ * <p>{@link #published} and {@link #replaced} must be called from one thread at a time, in version order. The other
+ * methods may be called from any thread.
  */
 public final class SlotMapPublisher {
-    /** Event-bus address that the leader publishes frames to. */
+    /** The event-bus address to which the leader publishes frames. */
     public static final String ADDRESS = "slotkeeper.slots";
 
     private static final Logger LOG = LoggerFactory.getLogger(SlotMapPublisher.class);
@@ -34,60 +34,60 @@ public final class SlotMapPublisher {
     private final List<Consumer<MapFrame>> channels = new CopyOnWriteArrayList<>();
     private final FrameSource source = new Source();
     private final EventBus bus;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final boolean busShared;
     private final CoordinatorMetrics metrics;
     private final PublishListener listener;
     private final long pingMillis;
     private volatile SlotMap current = SlotMap.empty();
-    private volatile boolean inTouch = true;
+    private volatile boolean hasLeaderContact = true;
 
     /**
-     * A publisher of the empty map; give it the recovered one with {@link #replaced}.
+     * Creates a publisher with an empty map. Pass the recovered map to {@link #replaced}.
      *
-     * @param bus where the leader publishes
-     * @param leads whether this coordinator leads now; asked at every change, must not block
-     * @param metrics what is counted
-     * @param listener hears of every change that has reached its subscribers
+     * @param bus the event bus on which the leader publishes
+     * @param isLeader whether this coordinator is the leader; called for every change, and must not block
+     * @param metrics the metrics to update
+     * @param listener notified when a change has been sent to all subscribers
      */
-    public SlotMapPublisher(EventBus bus, BooleanSupplier leads, CoordinatorMetrics metrics, PublishListener listener) {
-        this(bus, true, leads, metrics, listener, PING_MILLIS);
+    public SlotMapPublisher(EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, PublishListener listener) {
+        this(bus, true, isLeader, metrics, listener, PING_MILLIS);
     }
 
     /**
-     * As above.
+     * Creates a publisher with an empty map, for a shared or a local event bus.
      *
-     * @param busShared whether all coordinators have one event bus; if not, each publishes on its own
+     * @param busShared whether all coordinators share one event bus; if not, each coordinator publishes on its own bus
      */
     public SlotMapPublisher(
             EventBus bus,
             boolean busShared,
-            BooleanSupplier leads,
+            BooleanSupplier isLeader,
             CoordinatorMetrics metrics,
             PublishListener listener) {
-        this(bus, busShared, leads, metrics, listener, PING_MILLIS);
+        this(bus, busShared, isLeader, metrics, listener, PING_MILLIS);
     }
 
     SlotMapPublisher(
             EventBus bus,
             boolean busShared,
-            BooleanSupplier leads,
+            BooleanSupplier isLeader,
             CoordinatorMetrics metrics,
             PublishListener listener,
             long pingMillis) {
         this.pingMillis = pingMillis;
         this.bus = bus;
         this.busShared = busShared;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.metrics = metrics;
         this.listener = listener;
     }
 
     /**
-     * A change was committed and applied. Returns as soon as it is on its way.
+     * Publishes a change that has been committed and applied. Returns without waiting for the delivery.
      *
-     * @param after the map after it
-     * @param delta the change; when it does not follow the version published last, subscribers get a snapshot instead
+     * @param after the map after the change
+     * @param delta the change; if it does not follow the last published version, subscribers get a snapshot instead
      */
     public void published(SlotMap after, SlotMapDelta delta) {
         if (delta.version() != log.head() + 1) {
@@ -96,13 +96,16 @@ public final class SlotMapPublisher {
         }
         long start = System.nanoTime();
         MapFrame change = FrameEncoder.change(delta, after);
-        // In this order: a snapshot must never be newer than the log, or resuming from it would look like the future.
+        // The order matters: a snapshot must never be newer than the change log, or a client that resumes from it would
+        // appear to be ahead.
         log.append(change);
         current = after;
         distribute(change, start);
     }
 
-    /** The map is another one, and nobody knows how it came about: at the start, and when the log was overtaken. */
+    /**
+     * Replaces the map without a known change. This happens at startup, and when a Raft snapshot has overtaken the log.
+     */
     public void replaced(SlotMap map) {
         if (map.version() == log.head()) {
             current = map;
@@ -120,7 +123,7 @@ public final class SlotMapPublisher {
         Publication publication = new Publication(served.size(), start, nanos -> reached(frame.version(), nanos));
         served.forEach(group -> group.wake(publication));
         followers.forEach(Runnable::run);
-        boolean leading = leads.getAsBoolean();
+        boolean leading = isLeader.getAsBoolean();
         if (!busShared || leading) {
             putOnBus(frame);
         }
@@ -135,31 +138,35 @@ public final class SlotMapPublisher {
     }
 
     /**
-     * This coordinator leads from now on: whoever follows the event bus gets the newest map, because its predecessor may have
-     * died between a change and its publication.
+     * Publishes the newest map on the event bus when this coordinator becomes the leader. The previous leader may have
+     * died between committing a change and publishing it.
      */
     public void leads() {
         putOnBus(snapshot());
     }
 
     /**
-     * Says whether this coordinator would hear of changes. While it would not, it keeps no subscriber: they take an open stream for a sign
-     * that their map is the newest. Called from one thread at a time.
+     * Sets whether this coordinator is in contact with a leader. Without contact, all streams are closed, because
+     * subscribers assume that their map is current while their stream is open. Must be called from one thread at a
+     * time.
      */
     public void inTouch(boolean now) {
-        if (now == inTouch) {
+        if (now == hasLeaderContact) {
             return;
         }
-        inTouch = now;
+        hasLeaderContact = now;
         if (now) {
-            LOG.info("This coordinator has a leader again, and streams the slot map.");
+            LOG.info("This coordinator has a leader again, and resumes streaming the slot map.");
         } else {
-            LOG.warn("This coordinator has no leader: subscribers of the slot map are sent to the others.");
+            LOG.warn("This coordinator has no leader. Closing its slot map streams, so that subscribers switch to other coordinators.");
             groups.forEach(SubscriberGroup::touchLost);
         }
     }
 
-    /** That takes a look into the cluster's maps: streams that are served by the calling event loop go first. */
+    /**
+     * Publishes a frame on the event bus. This needs a lookup in the cluster's distributed maps, so the streams on the
+     * calling event loop are served first.
+     */
     private void putOnBus(MapFrame frame) {
         Context here = Vertx.currentContext();
         if (here == null) {
@@ -169,40 +176,43 @@ public final class SlotMapPublisher {
         }
     }
 
-    /** The newest published map. */
+    /** Returns the newest published map. */
     public SlotMap current() {
         return current;
     }
 
     /**
-     * Tells of every change from now on, after the subscribers of the stream.
+     * Registers a listener for every later change. The listener runs after the stream subscribers have been woken.
      *
      * @param changed called on the publishing thread; must not block
-     * @return ends it
+     * @return an action that removes the listener
      */
     public Runnable follow(Runnable changed) {
         followers.add(changed);
         return () -> followers.remove(changed);
     }
 
-    /** Gives every frame to a channel, too, while this coordinator leads; called on the publishing thread, must not block. */
+    /**
+     * Adds a channel that receives every frame while this coordinator is the leader. The channel is called on the
+     * publishing thread, and must not block.
+     */
     public void add(Consumer<MapFrame> channel) {
         channels.add(channel);
     }
 
-    /** The frame that holds the newest published map. */
+    /** Returns a snapshot frame of the newest published map. */
     public MapFrame snapshot() {
         return snapshots.of(current);
     }
 
-    /** Adds an event loop that will accept subscribers. */
+    /** Creates the subscriber group for an event loop that accepts subscribers. */
     public SubscriberGroup openGroup(Context context) {
         SubscriberGroup group = new SubscriberGroup(context, source, metrics, pingMillis);
         groups.add(group);
         return group;
     }
 
-    /** Closes the streams of an event loop. Called on that loop. */
+    /** Closes the streams of an event loop. Must be called on that event loop. */
     public void closeGroup(SubscriberGroup group) {
         groups.remove(group);
         group.close();
@@ -226,12 +236,12 @@ public final class SlotMapPublisher {
 
         @Override
         public boolean authoritative() {
-            return leads.getAsBoolean();
+            return isLeader.getAsBoolean();
         }
 
         @Override
         public boolean inTouch() {
-            return inTouch;
+            return hasLeaderContact;
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.publish;
 
 import io.slotkeeper.core.map.SlotMap;
 
-/** Encodes the newest map when first asked for, once. One version is one map. Safe for any thread. */
+/** Encodes the newest map on first use and caches the frame. The version identifies the map. Thread-safe. */
 final class SnapshotCache {
     private MapFrame frame = FrameEncoder.snapshot(SlotMap.empty());
 

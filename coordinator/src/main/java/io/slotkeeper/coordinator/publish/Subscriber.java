@@ -9,22 +9,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One WebSocket client: a cursor into the change log. Sends strictly ascending versions and keeps no queue.
+ * Sends the slot map to one WebSocket client. A subscriber is a cursor into the change log: it sends strictly ascending
+ * versions and has no queue. It has three special states:
  *
- * <p>A reader that does not keep up is <em>behind</em>: it gets nothing until its socket has taken everything, and then
- * one snapshot of the newest map. A reader that resumes is <em>replaying</em>: it gets the logged changes at the pace
- * of its socket, for they are in the log anyway. A reader that has a version which this coordinator has yet to hear of
- * is <em>ahead</em>: it gets nothing that is older than what it has.
+ * <ul>
+ *   <li><em>Behind</em>: the client does not keep up. It gets nothing until its socket has drained, and then one
+ *       snapshot of the newest map.
+ *   <li><em>Replaying</em>: the client has resumed. It gets the changes from the log at the pace of its socket.
+ *   <li><em>Ahead</em>: the client has a version that this coordinator has not received yet. It gets nothing older than
+ *       that version.
+ * </ul>
  *
  * <p>Confined to the event loop of its socket.
  */
 final class Subscriber {
-    /** Bytes that may wait in one socket's queue before the reader counts as slow. */
+    /** The number of bytes that may be queued for one socket before the client counts as slow. */
     static final int BUFFER_LIMIT = 64 * 1024;
 
     /**
-     * Pings that may be unanswered. With one each 10 s, a stream is closed 40 to 50 s after its client fell silent, and
-     * a client that pauses for 30 s is never closed.
+     * The number of pings that may stay unanswered. With one ping every 10 s, a stream is closed 40 to 50 s after its
+     * client stops responding. A client that pauses for 30 s is never disconnected.
      */
     static final int UNANSWERED_PINGS = 3;
 
@@ -51,11 +55,11 @@ final class Subscriber {
         this.metrics = metrics;
     }
 
-    /** Sends what is missing since a version, or a snapshot, and listens. */
+    /** Installs the socket handlers, and sends the changes since the given version or a snapshot. */
     void open(OptionalLong since) {
         socket.frameHandler(this::received);
         socket.pongHandler(pong -> unanswered = 0);
-        socket.exceptionHandler(e -> LOG.debug("stream of {} broke: {}", socket.remoteAddress(), e.toString()));
+        socket.exceptionHandler(e -> LOG.debug("The stream to {} failed: {}", socket.remoteAddress(), e.toString()));
         boolean ahead = since.isPresent() && since.getAsLong() > source.head() && !source.authoritative();
         if (ahead || (since.isPresent() && source.reachesBackTo(since.getAsLong()))) {
             next = since.getAsLong() + 1;
@@ -66,7 +70,7 @@ final class Subscriber {
         advance();
     }
 
-    /** Sends all versions that this subscriber has not had, as far as its socket takes them. */
+    /** Sends the versions that the client does not have yet, as long as the socket has room. */
     void advance() {
         if (advancing || closing) {
             return;
@@ -102,11 +106,11 @@ final class Subscriber {
     private void send(MapFrame frame) {
         buffered += frame.bytes().length();
         metrics.sending(frame);
-        // The public API cannot share the bytes of a text frame; copying them is the whole cost per subscriber.
+        // The public Vert.x API cannot share the bytes of a text frame. Copying them is the only cost per subscriber.
         socket.writeTextMessage(frame.text()).onComplete(done -> taken(frame));
     }
 
-    /** The socket has taken a frame, or is closed. */
+    /** Called when a frame has been written to the socket, or the socket has closed. */
     private void taken(MapFrame frame) {
         buffered -= frame.bytes().length();
         metrics.taken(frame);
@@ -123,27 +127,26 @@ final class Subscriber {
         }
     }
 
-    /** Whether its client has a version that this coordinator has not. */
+    /** Returns whether the client has a version that this coordinator does not have. */
     boolean isAhead() {
         return next > source.head() + 1;
     }
 
-    /** Closes the stream because this coordinator does not hear of the version that its client has. */
+    /** Closes the stream because this coordinator has not caught up with the client's version. */
     void sendElsewhere() {
         close(
                 TRY_AGAIN_LATER,
-                "this coordinator is at version " + source.head() + " and does not know of " + (next - 1)
-                        + " yet; ask another one");
+                "this coordinator is at version " + source.head() + " and does not have version " + (next - 1) + " yet; connect to another one");
     }
 
-    /** Closes the stream because this coordinator would hear of no change. */
+    /** Closes the stream because this coordinator has no leader and receives no changes. */
     void touchLost() {
         close(
                 TRY_AGAIN_LATER,
-                "this coordinator has no leader, and its map may be old; ask another one with since=" + (next - 1));
+                "this coordinator has no leader, and its map may be stale; connect to another one with since=" + (next - 1));
     }
 
-    /** Pings the client, or closes the stream when it has not answered for too long. */
+    /** Pings the client, or closes the stream if the client has not responded for too long. */
     void ping() {
         if (closing) {
             return;
@@ -154,22 +157,22 @@ final class Subscriber {
         }
         unanswered++;
         if (buffered == 0) {
-            // A ping behind a backlog would tell nothing sooner, and would add to the backlog.
+            // Skip the ping while there is a backlog: it would only queue behind the backlog and add to it.
             socket.writePing(Buffer.buffer());
         }
     }
 
     private void received(WebSocketFrame frame) {
         if (frame.isText()) {
-            close(POLICY_VIOLATION, "this stream takes no messages; send requests to the REST interface");
+            close(POLICY_VIOLATION, "this stream accepts no messages; send requests to the REST interface");
         } else if (frame.isBinary() || frame.isContinuation()) {
-            close(UNSUPPORTED_DATA, "this stream takes no data; send requests to the REST interface");
+            close(UNSUPPORTED_DATA, "this stream accepts no data; send requests to the REST interface");
         }
     }
 
-    /** Closes the stream because this coordinator stops. */
+    /** Closes the stream because this coordinator is stopping. */
     void goAway() {
-        close(GOING_AWAY, "this coordinator stops; reconnect to another with since=" + (next - 1));
+        close(GOING_AWAY, "this coordinator is stopping; reconnect to another with since=" + (next - 1));
     }
 
     private void close(short code, String reason) {

@@ -11,14 +11,19 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * The subscribers of one event loop. All methods but {@link #wake} and {@link #touchLost} are called on that loop.
+ * Serves the subscribers of one event loop. All methods except {@link #wake} and {@link #touchLost} must be called on
+ * that loop.
  *
- * <p>A pass over the subscribers is cut into slices, so that pings, new connections and requests are served in between.
- * Changes that come during a pass are taken along by the subscribers not yet visited; another pass follows for the rest.
+ * <p>A pass over the subscribers is split into slices, so that pings, new connections and requests are handled in
+ * between. A change that arrives during a pass is sent right away to the subscribers not yet visited. Another pass
+ * follows for the rest.
  */
 public final class SubscriberGroup {
     private static final int SLICE = 128;
-    /** A follower hears of a change some moments after its leader's subscribers. */
+    /**
+     * How long a subscriber may stay ahead. A follower can receive a change slightly later than the leader's
+     * subscribers do.
+     */
     private static final long CATCH_UP_MILLIS = 1_000;
 
     private final Context context;
@@ -40,7 +45,7 @@ public final class SubscriberGroup {
     /**
      * Starts serving an accepted WebSocket.
      *
-     * @param since the version that the client has; empty when it has none
+     * @param since the version that the client has; empty if it has none
      */
     public void add(ServerWebSocket socket, OptionalLong since) {
         Subscriber subscriber = new Subscriber(socket, source, metrics);
@@ -62,17 +67,20 @@ public final class SubscriberGroup {
         }
     }
 
-    /** Whether subscribers may stay. If not, one that is added gets what this coordinator knows, and is sent on. */
+    /**
+     * Returns whether this coordinator is in contact with a leader. If not, a new subscriber gets the known map and is
+     * then disconnected.
+     */
     public boolean inTouch() {
         return source.inTouch();
     }
 
-    /** Sends everybody to other coordinators. May be called from any thread. */
+    /** Closes all streams, so that the clients switch to other coordinators. May be called from any thread. */
     void touchLost() {
         context.runOnContext(lost -> List.copyOf(subscribers).forEach(Subscriber::touchLost));
     }
 
-    /** Serves everybody what is new. May be called from any thread. */
+    /** Sends new changes to all subscribers. May be called from any thread. */
     void wake(Publication publication) {
         context.runOnContext(woken -> {
             waiting.add(publication);

@@ -1,10 +1,10 @@
 /**
- * Brings every published change of the slot map to its subscribers: WebSocket clients and, from the leader, the event
- * bus.
+ * Delivers every change of the slot map to WebSocket clients and, on the leader, to the event bus.
  *
- * <p>The flow: {@link io.slotkeeper.coordinator.publish.SlotMapPublisher} encodes a change once and puts it into the
- * {@link io.slotkeeper.coordinator.publish.ChangeLog}; each {@link io.slotkeeper.coordinator.publish.SubscriberGroup}
- * (one per event loop) is woken, and lets each of its subscribers take from the log what it has not sent yet. A
- * subscriber is a cursor into the shared log, so it needs no queue of its own and cannot skip or repeat a version.
+ * <p>{@link io.slotkeeper.coordinator.publish.SlotMapPublisher} encodes a change once and appends it to the
+ * {@link io.slotkeeper.coordinator.publish.ChangeLog}. It then wakes each
+ * {@link io.slotkeeper.coordinator.publish.SubscriberGroup} (one per event loop), whose subscribers send the changes
+ * that they have not sent yet. A subscriber is a cursor into the shared log, so it needs no queue and cannot skip or
+ * repeat a version.
  */
 package io.slotkeeper.coordinator.publish;

@@ -28,12 +28,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plays failovers and switchovers of a made-up shard through a control loop of its own, with all encodings, before the
- * coordinator serves. A failover is the first of its kind in a young process for a long time, and the first run of code
- * costs class loading, linking and interpretation: tens of milliseconds in which a shard has no primary.
+ * Warms up the JIT by running failovers and switchovers of a simulated shard through a separate control loop, including
+ * all encodings.
  *
- * <p>Possible because decisions are pure: nothing leaves the rehearsal, and time is a number. It is a warm-up and a
- * self-check, never a source of facts. Used by one thread.
+ * <p>A real failover may be the first time that a process runs this code. Class loading, linking and interpretation
+ * would then add tens of milliseconds in which the shard has no primary.
+ *
+ * <p>The simulation is possible because decisions are pure: no effect leaves this class, and time is just a number. It
+ * serves as a warm-up and a self-check, and never affects the real state. Not thread-safe.
  */
 public final class Rehearsal {
     private static final long TIME_BETWEEN_NANOS = 5_000_000_000L;
@@ -46,15 +48,16 @@ public final class Rehearsal {
     private long nanos = TIME_BETWEEN_NANOS;
 
     /**
-     * Plays so many failovers and as many switchovers. Blocks for some hundred milliseconds at most.
+     * Runs the given number of rounds, each with one failover and one switchover. Blocks for a few hundred milliseconds
+     * at most.
      *
-     * @return the number of promotions that came to their end; {@code 2 * rounds} unless the code is broken
+     * @return the number of completed promotions, which is {@code 2 * rounds} unless the code is broken
      */
     public static int play(int rounds) {
         return play(rounds, () -> {});
     }
 
-    /** The same, with something to be done before each round. */
+    /** Like {@link #play(int)}, but runs a callback before each round. */
     public static int play(int rounds, Runnable beforeRound) {
         Rehearsal rehearsal = new Rehearsal();
         rehearsal.form();
@@ -90,7 +93,10 @@ public final class Rehearsal {
                         ElectionKind.SWITCHOVER, "s1", Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS)));
     }
 
-    /** Leases get longer when there is least time for a first run of anything. */
+    /**
+     * Exercises the code that extends leases under a CPU limit. In production that code runs when there is the least
+     * time for a slow first execution.
+     */
     private void limitProcessor() {
         reportBoth();
         receive(cluster.limited(nanos));
@@ -99,7 +105,7 @@ public final class Rehearsal {
     private void reportBoth() {
         report(cluster.primary(), ProcessState.UP);
         report(cluster.replica(), ProcessState.UP);
-        // Promotions are ordered from agents that were heard before a confirmation of the leadership.
+        // The leader sends a promotion only to an agent whose heartbeat arrived before a leadership confirmation.
         step(new ControlEvent.Tick(0));
     }
 

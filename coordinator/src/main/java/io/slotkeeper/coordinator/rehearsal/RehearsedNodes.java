@@ -27,7 +27,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Two made-up nodes that obey at once: one shard with a primary and a replica. Not thread-safe. */
+/** Simulates one shard with a primary and a replica, whose agents execute commands instantly. Not thread-safe. */
 final class RehearsedNodes {
     private static final long OFFSET = 1000;
     private static final long DOWN_MICROS = 100;
@@ -58,7 +58,7 @@ final class RehearsedNodes {
         return 1 - primary;
     }
 
-    /** What a node's agent reports at this moment. */
+    /** Returns the node report that an agent would send at this time. */
     AgentReport report(int index, ProcessState process, long nanos) {
         long down = process == ProcessState.GONE ? DOWN_MICROS : 0;
         return new AgentReport(
@@ -73,7 +73,7 @@ final class RehearsedNodes {
                 Optional.of(view(index)));
     }
 
-    /** The heartbeat of the primary's agent under the lowest CPU limit. */
+    /** Returns the heartbeat of the primary's agent under the lowest CPU limit. */
     Heartbeat limited(long nanos) {
         AgentIdentity agent = identity(primary);
         AgentNote note = new AgentNote(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
@@ -88,7 +88,7 @@ final class RehearsedNodes {
                 Optional.empty());
     }
 
-    /** Does what the order says, as far as others would notice. */
+    /** Simulates the visible effect of a command, and returns the agent's reply. */
     CommandReply obey(String agent, GuardedOrder command, long nanos) {
         int index = nodes.get(0).agent().equals(agent) ? 0 : 1;
         if (command.order() instanceof Order.Promote) {

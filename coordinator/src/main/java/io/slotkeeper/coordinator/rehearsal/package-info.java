@@ -1,2 +1,2 @@
-/** Warms the deciding code up on a cluster that does not exist. */
+/** Warms up the JIT for the decision code by running it on a simulated cluster. */
 package io.slotkeeper.coordinator.rehearsal;

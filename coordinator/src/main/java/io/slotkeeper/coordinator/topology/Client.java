@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection of a client. Answers no faster than the client reads, and keeps nothing for one that has subscribed and does not
- * read. Confined to the event loop of its socket.
+ * Handles one client connection to the topology port. Replies are written no faster than the client reads them. A
+ * subscriber that does not read is disconnected instead of buffered for. Confined to the event loop of its socket.
  */
 final class Client {
     private static final Logger LOG = LoggerFactory.getLogger(Client.class);
@@ -29,9 +29,9 @@ final class Client {
     private int at;
 
     /**
-     * Hears nothing yet.
+     * Creates the handler without reading from the socket.
      *
-     * @param picture what it is told now
+     * @param picture supplies the current topology for this client
      */
     Client(NetSocket socket, Conversation conversation, Supplier<ClusterPicture> picture) {
         this.socket = socket;
@@ -39,12 +39,12 @@ final class Client {
         this.picture = picture;
     }
 
-    /** Is told after each of its commands. */
+    /** Sets a listener that is called after each command. */
     void onHeard(Runnable listener) {
         heard = listener;
     }
 
-    /** Begins to answer. */
+    /** Starts reading and answering commands. */
     void listen() {
         socket.handler(bytes -> {
             chunk = bytes.getBytes();
@@ -64,7 +64,7 @@ final class Client {
                 }
             }
         } catch (IllegalArgumentException e) {
-            LOG.debug("{} does not speak the Redis protocol: {}", socket.remoteAddress(), e.getMessage());
+            LOG.debug("Redis protocol error from {}: {}", socket.remoteAddress(), e.getMessage());
             end(Reply.problem("ERR Protocol error: " + e.getMessage()));
             return;
         }
@@ -95,7 +95,7 @@ final class Client {
         socket.write(Buffer.buffer(ReplyEncoder.encode(reply, conversation.protocol())));
     }
 
-    /** Says a last word. */
+    /** Sends a final reply and closes the connection. */
     void end(Reply last) {
         hearNoMore();
         socket.end(Buffer.buffer(ReplyEncoder.encode(last, conversation.protocol())));
@@ -105,11 +105,14 @@ final class Client {
         return conversation.isSubscribed();
     }
 
-    /** Tells it of an event that it has subscribed to. One that does not read hears of the next only after it has asked anew. */
+    /**
+     * Sends an event if the client has subscribed to it. A client that does not read is disconnected, so it has to
+     * reconnect and query the topology again.
+     */
     void tell(SentinelEvents.Published event) {
         List<Reply> messages = conversation.told(event);
         if (!messages.isEmpty() && socket.writeQueueFull()) {
-            LOG.info("{} does not read what it has subscribed to, and is closed.", socket.remoteAddress());
+            LOG.info("Disconnecting subscriber {} from the topology port because it does not read its messages.", socket.remoteAddress());
             close();
             return;
         }

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads commands, one at a time: arrays of bulk strings, or lines as people type them. Keeps of each no more than what may be
- * needed to answer it; values that a cluster client sends here by mistake may be large. For one connection.
+ * Parses the commands of one connection, one at a time: RESP arrays of bulk strings, or inline commands. Keeps only as
+ * much of each command as a reply may need, because a cluster client may send large values here by mistake.
  */
 final class CommandReader implements CommandScanner.Listener {
-    /** A longer word is cut. */
+    /** The maximum length of an argument. Longer arguments are truncated. */
     private static final int LONGEST_WORD = 8 * 1024;
-    /** Of all words; those that come later are dropped. */
+    /** The maximum total size of a command's arguments. Further arguments are dropped. */
     private static final int MOST_BYTES = 32 * 1024;
 
     private final CommandScanner scanner = new CommandScanner(this);
@@ -24,10 +24,10 @@ final class CommandReader implements CommandScanner.Listener {
     private List<String> complete = List.of();
 
     /**
-     * Takes bytes up to the end of a command, or all that there are.
+     * Consumes bytes up to the end of a command, or all available bytes.
      *
-     * @return where it stopped
-     * @throws IllegalArgumentException if they are no commands
+     * @return the position of the first byte that was not consumed
+     * @throws IllegalArgumentException if the bytes violate the protocol
      */
     int read(byte[] bytes, int from) {
         complete = List.of();
@@ -36,7 +36,10 @@ final class CommandReader implements CommandScanner.Listener {
                 : scanner.scan(bytes, from);
     }
 
-    /** The words of the command that has just ended, one character for each byte; none when there is no such command. */
+    /**
+     * Returns the name and arguments of the command that has just been read, with one character per byte. The list is
+     * empty if no command is complete.
+     */
     List<String> command() {
         return complete;
     }
@@ -77,7 +80,7 @@ final class CommandReader implements CommandScanner.Listener {
     public void wordEnds() {
         if (kept < MOST_BYTES) {
             words.add(word.toString(StandardCharsets.ISO_8859_1));
-            // Empty words take memory, too.
+            // Count an overhead per argument, because empty arguments also use memory.
             kept += word.size() + Long.BYTES;
         }
     }

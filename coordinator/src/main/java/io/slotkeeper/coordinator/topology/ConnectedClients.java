@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The clients that are connected. When there are too many, the one that has been silent for longest has to go; those that wait
- * for events stay as long as others are there. Confined to one event loop.
+ * Tracks the connected clients and enforces the connection limit. At the limit, the client that has been idle for
+ * longest is disconnected. Subscribers are disconnected only if there are no other clients. Confined to one event loop.
  */
 final class ConnectedClients {
     private final int most;
-    /** The one that was heard last comes last. */
+    /** The clients without a subscription, least recently active first. */
     private final Set<Client> askers = new LinkedHashSet<>();
 
     private final Set<Client> subscribers = new LinkedHashSet<>();
@@ -21,7 +21,7 @@ final class ConnectedClients {
         this.most = most;
     }
 
-    /** Takes in another one. */
+    /** Adds a client, and evicts another one if the limit is reached. */
     void add(Client client) {
         if (size() >= most) {
             Iterator<Client> silent = (askers.isEmpty() ? subscribers : askers).iterator();
@@ -32,7 +32,7 @@ final class ConnectedClients {
         askers.add(client);
     }
 
-    /** It has said something. */
+    /** Marks a client as the most recently active. */
     void heard(Client client) {
         if (askers.remove(client) || subscribers.remove(client)) {
             (client.isSubscribed() ? subscribers : askers).add(client);
@@ -48,7 +48,7 @@ final class ConnectedClients {
         return askers.size() + subscribers.size();
     }
 
-    /** Those that wait for events; a copy. */
+    /** Returns a copy of the list of subscribers. */
     List<Client> subscribers() {
         return List.copyOf(subscribers);
     }

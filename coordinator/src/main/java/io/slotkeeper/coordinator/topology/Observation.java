@@ -11,16 +11,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What agents say of their nodes, as far as clients need it.
+ * The part of the agents' node reports that topology clients need.
  *
- * @param down nodes that cannot be asked
- * @param serverVersion the oldest among them, or one that every client knows
+ * @param down the nodes that are considered down
+ * @param serverVersion the oldest server version among the nodes, or a default that every client supports
  */
 record Observation(Set<NodeId> down, String serverVersion) {
-    /** Before the first look. */
+    /** The value before the first refresh. */
     static final Observation NONE = new Observation(Set.of(), "7.0.0");
 
-    /** A host that was lost says nothing; an agent that was restarted is silent for a moment only. */
+    /**
+     * How long an agent must be silent before its replica counts as down. The agent of a lost host stays silent, but a
+     * restarted agent is silent only briefly.
+     */
     private static final long SILENT_MILLIS = 3000;
 
     static Observation of(ClusterOverview overview) {
@@ -38,7 +41,10 @@ record Observation(Set<NodeId> down, String serverVersion) {
                         .orElse(NONE.serverVersion()));
     }
 
-    /** Of a primary, only its own agent's word counts: while that is silent, it may well be serving. */
+    /**
+     * Returns whether a node counts as down. A primary is down only if its agent reports that, because it may still
+     * serve while its agent is silent.
+     */
     private static boolean isDown(NodeStatus status) {
         boolean silent = !status.agentAlive() && status.reportAgeMillis() > SILENT_MILLIS;
         return status.process() == ProcessState.GONE

@@ -6,7 +6,7 @@ import io.vertx.core.net.SocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets one client in, and says once why it is not. */
+/** Checks the password of one client connection, and logs the first failed attempt. */
 final class Passwords implements Conversation.Doorkeeper {
     private static final Logger LOG = LoggerFactory.getLogger(Passwords.class);
 
@@ -29,7 +29,7 @@ final class Passwords implements Conversation.Doorkeeper {
         boolean right = access.admits(password);
         if (!right && !told) {
             told = true;
-            LOG.info("{} has shown a wrong password at the topology port; see --topology-passwords.", client);
+            LOG.info("{} sent a wrong password to the topology port; see --topology-passwords.", client);
         }
         return right;
     }

@@ -4,18 +4,19 @@ import io.slotkeeper.bus.access.AccessOptions;
 import java.util.Objects;
 
 /**
- * How the topology port is opened.
+ * The settings of the topology port.
  *
- * @param port 0 for none
- * @param outsidePort the same for clients that reach nodes at their outside addresses; 0 for none
- * @param optional whether the coordinator goes on without it when the port is taken: nobody has asked for it
- * @param access passwords and certificate
+ * @param port the port to listen on; 0 disables it
+ * @param outsidePort the port for clients that reach nodes at their outside addresses; 0 disables it
+ * @param optional whether the coordinator starts without the port if it is in use; true if the port was not configured
+ *     explicitly
+ * @param access the passwords and the TLS certificate
  */
 public record TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
-    /** Where clients of Sentinel look by default. */
+    /** The default port of Redis Sentinel. */
     private static final int USUAL_PORT = 26_379;
 
-    /** No such port. */
+    /** Options that disable the topology port. */
     public static final TopologyOptions OFF = new TopologyOptions(0, 0, true, AccessOptions.OPEN);
 
     public TopologyOptions {
@@ -23,25 +24,25 @@ public record TopologyOptions(int port, int outsidePort, boolean optional, Acces
     }
 
     /**
-     * The port that somebody has asked for, open to everybody.
+     * Returns the options for a configured port, without authentication.
      *
-     * @param port null when nobody has: then it is the usual one, if that is free
+     * @param port the configured port, or null to use the default port if it is free
      */
     public static TopologyOptions wanted(Integer port) {
         return new TopologyOptions(port == null ? USUAL_PORT : port, 0, port == null, AccessOptions.OPEN);
     }
 
-    /** At another port. */
+    /** Returns a copy with a different port. */
     public TopologyOptions withPort(int other) {
         return new TopologyOptions(other, outsidePort, optional, access);
     }
 
-    /** With another port for clients outside; 0 for none. */
+    /** Returns a copy with a different port for outside clients; 0 disables that port. */
     public TopologyOptions withOutsidePort(int other) {
         return new TopologyOptions(port, other, optional, access);
     }
 
-    /** Guarded in another way. */
+    /** Returns a copy with different access settings. */
     public TopologyOptions withAccess(AccessOptions other) {
         return new TopologyOptions(port, outsidePort, optional, other);
     }

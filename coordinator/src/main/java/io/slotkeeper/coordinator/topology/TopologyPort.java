@@ -14,7 +14,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers clients of Redis Cluster and of Sentinel: at one port those inside, at another those outside. */
+/**
+ * Answers topology queries from Redis Cluster and Sentinel clients. One port serves inside clients, and an optional
+ * second port serves outside clients.
+ */
 public final class TopologyPort {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyPort.class);
 
@@ -26,12 +29,12 @@ public final class TopologyPort {
     }
 
     /**
-     * What answers are made of.
+     * The data sources for the replies.
      *
-     * @param operations what is known of the nodes
-     * @param publisher tells of every change of the slot map
-     * @param lines to the other coordinators
-     * @param reachedAt name or address by which others reach this coordinator
+     * @param operations provides the state of the nodes
+     * @param publisher reports every change of the slot map
+     * @param lines the connections to the other coordinators
+     * @param reachedAt the host name or address at which others reach this coordinator
      */
     public record Sources(
             CoordinatorOperations operations, SlotMapPublisher publisher, Lines lines, String reachedAt) {}
@@ -39,8 +42,8 @@ public final class TopologyPort {
     /**
      * Starts listening.
      *
-     * @param host address to bind to
-     * @return fails with the remedy when a port that somebody has asked for cannot be opened
+     * @param host the address to bind to
+     * @return a future that fails if an explicitly configured port cannot be opened; the message names the remedy
      */
     public static Future<TopologyPort> start(Vertx vertx, String host, TopologyOptions options, Sources sources) {
         TopologyPort opened = new TopologyPort(vertx);
@@ -69,8 +72,7 @@ public final class TopologyPort {
         }
         if (options.optional() && at.port() == options.port()) {
             LOG.warn(
-                    "{} is taken, so this coordinator has no topology port for clients of Redis Cluster and Sentinel;"
-                            + " choose one with {}, or 0 for none.",
+                    "{} is in use, so this coordinator has no topology port for Redis Cluster and Sentinel clients;" + " choose another port with {}, or set it to 0 to disable the port.",
                     at,
                     flag);
             return Future.succeededFuture();
@@ -81,7 +83,7 @@ public final class TopologyPort {
                 failure));
     }
 
-    /** Whether it listens at any port. */
+    /** Returns whether at least one port is open. */
     public boolean isOpen() {
         return !deployments.isEmpty();
     }

@@ -27,19 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server behind the topology port, on one event loop.
+ * The server behind one topology port. Runs on one event loop.
  *
  * <pre>
- * slot map, at every change ─┐
- * nodes, once a second ──────┼→ picture ─┬→ answers
- * other coordinators ────────┘           └→ events for subscribers, when it differs from the one before
+ * slot map, at every change ──┐
+ * node health, every second ──┼→ topology view ─┬→ replies
+ * other coordinators ─────────┘                 └→ events for subscribers, when the view has changed
  * </pre>
  */
 final class TopologyVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyVerticle.class);
     private static final long LOOK_MILLIS = 1000;
     private static final int MOST_CLIENTS = 10_000;
-    /** The log and the agents need files and connections, too. */
+    /**
+     * Clients may use at most a quarter of the file descriptors, because the log and the agent connections also need
+     * some.
+     */
     private static final int SHARE_OF_FILES = 4;
 
     private final Address at;
@@ -57,7 +60,11 @@ final class TopologyVerticle extends VerticleBase {
     private long lastNumber;
     private Runnable unfollow = () -> {};
 
-    /** @param outside whether it serves clients that reach nodes at their outside addresses */
+    /**
+     * Creates the server for one port.
+     *
+     * @param outside whether the port serves clients that reach nodes at their outside addresses
+     */
     TopologyVerticle(Address at, boolean outside, Access access, TopologyPort.Sources sources) {
         this.at = at;
         this.outside = outside;
@@ -76,7 +83,7 @@ final class TopologyVerticle extends VerticleBase {
                             v -> changed(sources.publisher().current(), observation)));
             changed(sources.publisher().current(), observation);
             if (!outside) {
-                // Where clients outside reach the other coordinators, nobody knows.
+                // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
                 neighbours = Optional.of(new Neighbours(
                         vertx,
                         sources.lines(),
@@ -126,8 +133,8 @@ final class TopologyVerticle extends VerticleBase {
         client.onHeard(() -> crowd.heard(client));
         crowd.add(client);
         socket.closeHandler(closed -> crowd.remove(client));
-        socket.exceptionHandler(e -> LOG.debug("{} broke off: {}", socket.remoteAddress(), e.toString()));
-        // What it is told first must not be older than what others are told.
+        socket.exceptionHandler(e -> LOG.debug("The topology connection of {} failed: {}", socket.remoteAddress(), e.toString()));
+        // Refresh first, so that the client's first reply is not older than what other clients get.
         look().onComplete(looked -> client.listen());
     }
 
@@ -136,9 +143,9 @@ final class TopologyVerticle extends VerticleBase {
         return new ClusterPicture(of, seen.down(), seen.serverVersion(), here, others, outside, encrypted);
     }
 
-    // --- what it knows -------------------------------------------------------------------------------------------
+    // --- topology state ------------------------------------------------------------------------------------------
 
-    /** Looks at the nodes, unless somebody has just done so or is about to. */
+    /** Refreshes the node health, unless a refresh has just run or is in progress. */
     private Future<?> look() {
         if (looking.isComplete() && System.nanoTime() - lookedNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS) / 2) {
             lookedNanos = System.nanoTime();

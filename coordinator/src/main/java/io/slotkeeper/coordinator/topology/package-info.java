@@ -1,5 +1,5 @@
 /**
- * The topology port: a coordinator as clients of Redis Cluster and of Sentinel see it. What they are answered is decided in
- * {@code core}; here are the sockets.
+ * The topology port, at which a coordinator serves Redis Cluster and Sentinel clients. This package handles the
+ * sockets, and the {@code emulation} package computes the replies.
  */
 package io.slotkeeper.coordinator.topology;

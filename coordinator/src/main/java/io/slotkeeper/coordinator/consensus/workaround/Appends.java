@@ -12,13 +12,19 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Keeps a follower from the cases in which Ratis 3.3 appends wrongly; docs/design/ratis.md lists them. Stateless. */
+/**
+ * Shields a follower from the cases in which Ratis 3.3 appends entries incorrectly. docs/design/ratis.md lists the
+ * cases. Stateless.
+ */
 final class Appends {
     private static final long LOOK_MILLIS = 2;
 
     private Appends() {}
 
-    /** Returns what Ratis is to get next, with no other request in between. Waits for the disk only if the entries overlap the log. */
+    /**
+     * Returns the request to pass to Ratis. No other request may be delivered in between. Waits for a flush only if the
+     * entries overlap the log.
+     */
     static AppendEntriesRequestProto prepare(RaftServer.Division follower, AppendEntriesRequestProto sent)
             throws IOException, InterruptedException {
         AppendEntriesRequestProto request = sent.hasPreviousLog() ? sent : committingOnlyItsOwn(sent);
@@ -30,14 +36,20 @@ final class Appends {
         return reachingTheVoters(follower, request);
     }
 
-    /** Ratis refuses the snapshot of a deposed leader, and yet takes its voters. */
+    /**
+     * Removes the configuration from a deposed leader's snapshot. Ratis refuses such a snapshot, but would still apply
+     * its voters.
+     */
     static InstallSnapshotRequestProto prepare(RaftServer.Division follower, InstallSnapshotRequestProto request) {
         return request.getLeaderTerm() < follower.getInfo().getCurrentTerm()
                 ? request.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
                 : request;
     }
 
-    /** Not if Ratis is going to refuse it, with its own reason. */
+    /**
+     * Returns whether the entries overlap the uncommitted part of the log. Returns false for a request that Ratis will
+     * refuse anyway.
+     */
     private static boolean overlaps(RaftServer.Division follower, AppendEntriesRequestProto request) {
         RaftLog log = follower.getRaftLog();
         return request.getEntriesCount() > 0
@@ -49,12 +61,18 @@ final class Appends {
                         .equals(follower.getMemberId().getGroupId());
     }
 
-    /** A log whose disk has failed may be closed while its server still lives. */
+    /**
+     * Returns whether the log accepts writes. After a disk failure, the log may be closed while its server is still
+     * alive.
+     */
     private static boolean isWriting(RaftServer.Division follower) {
         return follower.getInfo().isAlive() && follower.getRaftLog().isOpened();
     }
 
-    /** Ratis forgets voters that the log names behind a request. One that was overtaken is continued with what the same leader has sent since. */
+    /**
+     * Extends a delayed request up to the newest configuration entry, using the entries that the same leader has sent
+     * since. Ratis would otherwise revert a configuration whose entry comes after the request's last entry.
+     */
     private static AppendEntriesRequestProto reachingTheVoters(
             RaftServer.Division follower, AppendEntriesRequestProto request) throws IOException {
         RaftLog log = follower.getRaftLog();
@@ -70,7 +88,10 @@ final class Appends {
         return longer.build();
     }
 
-    /** By a request of its own: Ratis forgets the voters that a request names if it truncates the log for it. */
+    /**
+     * Truncates conflicting entries with a separate request. Ratis loses the configuration in a request that also
+     * truncates the log.
+     */
     private static void truncate(RaftServer server, RaftLog log, AppendEntriesRequestProto request) throws IOException {
         List<LogEntryProto> entries = request.getEntriesList();
         OptionalInt conflict = IntStream.range(0, entries.size())
@@ -90,7 +111,10 @@ final class Appends {
         return held != null && held.getTerm() != entry.getTerm();
     }
 
-    /** Ratis acknowledges at once what it has in memory, and tells nobody of a flush. */
+    /**
+     * Polls until the log is flushed. Ratis immediately acknowledges entries that it has only in memory, and offers no
+     * flush notification.
+     */
     private static void awaitFlush(RaftServer.Division follower) throws InterruptedException {
         RaftLog log = follower.getRaftLog();
         long last = log.getNextIndex() - 1;
@@ -99,12 +123,18 @@ final class Appends {
         }
     }
 
-    /** A leader's snapshot sets the flush index back to its own, whatever is on the disk behind it. */
+    /**
+     * Returns whether the flush index is reliable. Installing the leader's snapshot resets the flush index to the
+     * snapshot's index, even if later entries are on disk.
+     */
     private static boolean knowsItsFlush(RaftLog log) {
         return log.getSnapshotIndex() < 0 || log.getFlushIndex() > log.getSnapshotIndex();
     }
 
-    /** Ratis takes "no previous entry" for entry 0, and would commit one that it has not compared with the leader's. */
+    /**
+     * Limits the commit index to the entries in the request. Ratis treats "no previous entry" as entry 0, and would
+     * commit an entry that it has not compared with the leader's.
+     */
     private static AppendEntriesRequestProto committingOnlyItsOwn(AppendEntriesRequestProto request) {
         return request.toBuilder()
                 .setLeaderCommit(Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1))

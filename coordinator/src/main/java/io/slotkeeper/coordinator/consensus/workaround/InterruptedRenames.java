@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives files of Ratis their names back that a crash has left under temporary ones. Stateless; methods block. */
+/** Restores the names of Ratis files that a crash has left under temporary names. Stateless; methods block. */
 public final class InterruptedRenames {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptedRenames.class);
 
@@ -31,7 +31,10 @@ public final class InterruptedRenames {
         bringSnapshotsBack(group.resolve("sm"));
     }
 
-    /** Ratis flushes a vote, and gives it before its new name is on the disk. At its start it would delete it. */
+    /**
+     * Completes the rename of a newer vote file. Ratis flushes a vote and grants it before the rename is durable, and
+     * would delete the temporary file at startup.
+     */
     private static void keepNewestVote(Path file) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         Optional<Vote> written = read(temporary);
@@ -40,7 +43,7 @@ public final class InterruptedRenames {
         }
     }
 
-    /** Empty unless it is whole. */
+    /** Reads a vote file. Returns empty if the file is missing or incomplete. */
     private static Optional<Vote> read(Path file) throws IOException {
         String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         try {
@@ -55,7 +58,10 @@ public final class InterruptedRenames {
         }
     }
 
-    /** They were moved aside for a leader's, under a name with the time, and that has not taken their place. */
+    /**
+     * Restores the snapshot directory. Ratis renames it to a timestamped name before it installs the leader's snapshot,
+     * and a crash can prevent that installation.
+     */
     private static void bringSnapshotsBack(Path snapshots) throws IOException {
         if (Files.exists(snapshots)) {
             return;
@@ -70,7 +76,7 @@ public final class InterruptedRenames {
     }
 
     private static void rename(Path from, Path to) throws IOException {
-        LOG.warn("{} was left by a crash; it becomes {}.", from, to.getFileName());
+        LOG.warn("Renaming {}, which a crash left behind, to {}.", from, to.getFileName());
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -6,14 +6,20 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
-/** The vote of a candidate for itself. Ratis 3.3 casts it, and acts on the count, without the lock of its server. Stateless. */
+/**
+ * Guards against races in a candidate's vote for itself. Ratis 3.3 casts that vote, and acts on the election result,
+ * without holding the server's lock. Stateless.
+ */
 public final class OwnVote {
-    /** On a full disk it is never written. */
+    /** Limits the wait, because the vote is never written on a full disk. */
     private static final long LONGEST_WRITE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private OwnVote() {}
 
-    /** Waits while it is being written: it would replace a later term and vote that are written at the same time. */
+    /**
+     * Waits until the candidate's own vote is stored. That write could otherwise overwrite a later term and vote that
+     * are written concurrently.
+     */
     static void awaitWritten(RaftServer.Division server) throws IOException, InterruptedException {
         DivisionInfo info = server.getInfo();
         long begun = System.nanoTime();
@@ -24,7 +30,10 @@ public final class OwnVote {
         }
     }
 
-    /** Whether it has one in its present term. If it leads without, it has won an earlier term and been held up since. */
+    /**
+     * Returns whether the server has voted for itself in its current term. A leader without that vote won an earlier
+     * term and has stalled since.
+     */
     public static boolean isCast(RaftServer.Division server) throws IOException {
         return stored(server)
                 .equals(RaftStorageMetadata.valueOf(server.getInfo().getCurrentTerm(), server.getId()));

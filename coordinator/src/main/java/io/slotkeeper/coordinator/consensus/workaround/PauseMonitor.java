@@ -8,8 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread by which Ratis has a leader step down after a pause of its process. A coordinator that is alone has nobody to step down for, and the
- * thread is a twentieth of its work at rest. No setting turns it off, so it is stopped until there are others. Thread-safe.
+ * Stops Ratis's JVM pause monitor while the group has only one voter.
+ *
+ * <p>The monitor thread makes a leader step down after its process has been paused. A single coordinator has no
+ * successor, and the thread uses a twentieth of its idle CPU time. Ratis has no setting to disable the monitor.
+ * Thread-safe.
  */
 public final class PauseMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PauseMonitor.class);
@@ -17,7 +20,9 @@ public final class PauseMonitor {
     private boolean needed;
     private Optional<JvmPauseMonitor> stopped = Optional.empty();
 
-    /** The group has so many voters, also before the start. */
+    /**
+     * Sets the number of voters, and restarts the monitor if there are several. May be called before the server starts.
+     */
     public synchronized void voters(int count) {
         if (count > 1) {
             needed = true;
@@ -26,7 +31,7 @@ public final class PauseMonitor {
         }
     }
 
-    /** The server has started, and its monitor with it. */
+    /** Stops the monitor unless it is needed. Call it after the server has started. */
     public synchronized void open(RaftServer server) {
         if (!needed) {
             stopped = of(server);
@@ -34,7 +39,7 @@ public final class PauseMonitor {
         }
     }
 
-    /** Nothing is started from now on. */
+    /** Prevents any later restart of the monitor. */
     public synchronized void close() {
         stopped = Optional.empty();
     }
@@ -45,7 +50,7 @@ public final class PauseMonitor {
             field.setAccessible(true);
             return Optional.of((JvmPauseMonitor) field.get(server));
         } catch (ReflectiveOperationException e) {
-            LOG.debug("This release of Ratis keeps its pause monitor elsewhere, so that runs on", e);
+            LOG.debug("Cannot find the pause monitor in this Ratis release, so the monitor keeps running", e);
             return Optional.empty();
         }
     }

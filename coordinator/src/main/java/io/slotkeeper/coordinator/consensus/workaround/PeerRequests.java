@@ -17,12 +17,13 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Hands Ratis the requests that can change its term or log one at a time, as Raft assumes. Ratis checks a leader's term under its lock and appends
- * outside of it, up to half a second later: the entries of a deposed leader would replace those that its successor has committed meanwhile.
- * Thread-safe.
+ * Serializes the requests that can change the term or the log, as Raft assumes.
+ *
+ * <p>Ratis checks a leader's term under its lock, but appends outside the lock, up to half a second later. The entries
+ * of a deposed leader could then replace entries that its successor has committed in the meantime. Thread-safe.
  */
 public final class PeerRequests implements ServerInterceptor {
-    /** Its sender has long given up, and each request that waits has a thread. */
+    /** The maximum wait for the lock. By then the sender has timed out, and every waiting request occupies a thread. */
     private static final long LONGEST_WAIT_SECONDS = 5;
 
     private final Lock turn = new ReentrantLock(true);
@@ -34,12 +35,15 @@ public final class PeerRequests implements ServerInterceptor {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Before the server starts; it is built with this. */
+    /**
+     * Sets the server, and must be called before the server starts. The constructor cannot take it, because the server
+     * is built with this interceptor.
+     */
     public void deliverTo(RaftServer.Division built) {
         server = built;
     }
 
-    /** For a request that comes from this process. */
+    /** Delivers an election request from this process, serialized with the requests from peers. */
     public void startElection(StartLeaderElectionRequestProto request) throws IOException {
         inTurn(() -> server.getRaftServer().startLeaderElection(request));
     }
@@ -67,16 +71,19 @@ public final class PeerRequests implements ServerInterceptor {
         }
     }
 
-    /** gRPC calls it on one thread at a time, which may wait. */
+    /** Intercepts one call. gRPC invokes the listener from one thread at a time, and that thread may block. */
     private final class Call<Q> extends SimpleForwardingServerCallListener<Q> {
-        /** A call of one request is carried out when it is half closed. */
+        /**
+         * Whether the request can change the term or the vote. gRPC executes such a unary call when the call is
+         * half-closed.
+         */
         private boolean elects;
 
         Call(ServerCall.Listener<Q> ratis) {
             super(ratis);
         }
 
-        // Q is the type of the request that was prepared.
+        // The cast is safe: the prepared request has the same type Q as the original.
         @SuppressWarnings("unchecked")
         @Override
         public void onMessage(Q request) {
@@ -85,7 +92,8 @@ public final class PeerRequests implements ServerInterceptor {
             } else if (request instanceof InstallSnapshotRequestProto snapshot) {
                 deliver(() -> super.onMessage((Q) Appends.prepare(server, snapshot)));
             } else {
-                // A vote in advance changes nothing, and the request whose turn it is elsewhere may wait for it.
+                // A pre-vote bypasses the lock. It changes nothing, and a request that holds the lock on another server
+                // may be waiting for it.
                 elects = request instanceof StartLeaderElectionRequestProto
                         || (request instanceof RequestVoteRequestProto vote && !vote.getPreVote());
                 super.onMessage(request);
@@ -101,7 +109,7 @@ public final class PeerRequests implements ServerInterceptor {
             }
         }
 
-        /** What is thrown ends the call, and the peer begins another. */
+        /** Delivers under the lock. An exception ends the call, and the peer then starts a new one. */
         private void deliver(Delivery delivery) {
             try {
                 inTurn(delivery);

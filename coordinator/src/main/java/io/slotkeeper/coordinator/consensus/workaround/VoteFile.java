@@ -13,9 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which Ratis keeps the term and the vote. It writes a new one at each election, and moves that over the old one even when it
- * could not write a byte. Only the running server knows its term then, and a coordinator that has forgotten it must never vote again. So a
- * second file has its room in advance, and takes the place of an empty one when the log is closed. Methods block.
+ * Protects the file in which Ratis stores the current term and vote.
+ *
+ * <p>Ratis writes a new file at each election, and renames it over the old file even if no byte could be written. Only
+ * the running server knows the term then, and a coordinator that has lost its term must never vote again. This class
+ * therefore preallocates a reserve file, which replaces an empty vote file when the log is closed. Methods block.
  */
 public final class VoteFile {
     private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
@@ -30,37 +32,41 @@ public final class VoteFile {
         this.reserve = reserve;
     }
 
-    /** Where it is in Ratis's directory of a group. */
+    /** Returns the path of the vote file in Ratis's directory for a group. */
     public static Path in(Path group) {
         return group.resolve("current").resolve("raft-meta");
     }
 
-    /** Takes the room, in the root of the data directory. */
+    /** Preallocates the reserve file in the root of the data directory. */
     public static VoteFile withReserve(Path root, Path group) throws IOException {
         Path reserve = root.resolve(RESERVE);
         Files.write(reserve, new byte[RESERVE_BYTES]);
         return new VoteFile(in(group), reserve);
     }
 
-    /** Ratis goes on without it, and the disk may have room again before anybody has seen it full. */
+    /**
+     * Fails if the vote file is empty. Ratis keeps running without the file, and the disk may have free space again
+     * before the disk check sees it full.
+     */
     public void requireWhole() throws IOException {
         if (isEmptied()) {
-            throw new IOException("the term and the vote could not be written");
+            throw new IOException("the Raft term and vote could not be written");
         }
     }
 
     /**
-     * Only once the server is closed. It does not tell whom it has voted for; a vote for itself keeps it from giving another in that term.
+     * Restores an empty vote file. Call it only after the server is closed. The server does not expose whom it voted
+     * for, so the file records a vote for itself, which prevents a second vote in that term.
      *
-     * @param term the last that the server knew
-     * @param self its name in the group
+     * @param term the last term that the server knew
+     * @param self the server's name in the group
      */
     public void restoreIfEmptied(long term, String self) {
         try {
             if (isEmptied()) {
                 overwriteReserve(term, self);
                 Files.move(reserve, file, StandardCopyOption.ATOMIC_MOVE);
-                LOG.warn("{} was left empty, as on a full disk; it has term {} again.", file, term);
+                LOG.warn("{} was empty, probably because the disk was full; restored term {}.", file, term);
             }
         } catch (IOException e) {
             LOG.error("{} is empty, and term {} cannot be written to it: {}", file, term, e.toString());
@@ -71,7 +77,7 @@ public final class VoteFile {
         return Files.exists(file) && Files.size(file) == 0;
     }
 
-    /** In place: a file that is cut off first gives its room away. */
+    /** Overwrites the reserve in place, because truncating it first would release its disk space. */
     private void overwriteReserve(long term, String votedFor) throws IOException {
         Properties vote = new Properties();
         vote.setProperty("term", Long.toString(term));

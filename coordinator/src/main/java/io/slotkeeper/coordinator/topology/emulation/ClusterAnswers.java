@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code CLUSTER …}, as a node of the cluster would answer it that knows the slot map. Stateless. */
+/** Answers {@code CLUSTER} subcommands from the slot map, as a Redis Cluster node would. Stateless. */
 final class ClusterAnswers {
-    /** Of a coordinator while there is no cluster that it could speak for. */
+    /** The node ID that a coordinator reports while the slot map has no nodes. */
     private static final String NOBODY = "0".repeat(40);
 
     private record Owned(SlotRange range, Shard shard) {}
@@ -38,12 +38,11 @@ final class ClusterAnswers {
             case "keyslot" ->
                 words.size() == 3
                         ? Reply.number(slotOf(words.get(2)))
-                        : Reply.problem("ERR CLUSTER KEYSLOT wants one key");
+                        : Reply.problem("ERR CLUSTER KEYSLOT requires exactly one key");
             case "replicas", "slaves" -> replicas(words, picture);
             default ->
                 Reply.problem(
-                        "ERR a coordinator only tells of the cluster: SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT and"
-                                + " REPLICAS; changes are made with slotkeeper");
+                        "ERR a coordinator supports only CLUSTER SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT and" + " REPLICAS; use the slotkeeper command to change the cluster");
         };
     }
 
@@ -66,7 +65,7 @@ final class ClusterAnswers {
         items.add(Reply.number(owned.range().first()));
         items.add(Reply.number(owned.range().last()));
         items.add(node(owned.shard().primary(), picture));
-        // A client may send reads there at once.
+        // Omit replicas that are down, because a client may send reads to them right away.
         owned.shard().replicas().stream()
                 .filter(replica -> !picture.isDown(replica))
                 .forEach(replica -> items.add(node(replica, picture)));
@@ -136,7 +135,7 @@ final class ClusterAnswers {
                 .collect(Collectors.joining());
     }
 
-    /** As the Redis documentation of {@code CLUSTER NODES} has it. */
+    /** Formats one node as specified in the Redis documentation of {@code CLUSTER NODES}. */
     private static String line(Node node, Shard shard, ClusterPicture picture) {
         boolean primary = isPrimary(node, shard);
         boolean failed = isFailed(node, shard, picture);
@@ -160,7 +159,7 @@ final class ClusterAnswers {
                         .map(replica -> line(replica, shard, picture))
                         .toList()))
                 .orElseGet(
-                        () -> Reply.problem("ERR CLUSTER REPLICAS wants the node id of a primary; see CLUSTER NODES"));
+                        () -> Reply.problem("ERR CLUSTER REPLICAS requires the node ID of a primary; see CLUSTER NODES"));
     }
 
     // --- CLUSTER INFO --------------------------------------------------------------------------------------------

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The cluster as one client is told of it.
+ * The cluster topology as presented to one client.
  *
  * @param map the slot map
- * @param down nodes whose process is known to be gone
- * @param serverVersion oldest version among the nodes, for example {@code 7.0.15}
- * @param here where the client has reached this coordinator
- * @param others where the other coordinators answer the same questions, by their ids
- * @param outside whether the client is outside, and reaches nodes at their outside addresses
- * @param encrypted whether the client speaks TLS, and so will with the nodes
+ * @param down the nodes that are known to be down
+ * @param serverVersion the oldest server version among the nodes, for example {@code 7.0.15}
+ * @param here the address at which the client has connected to this coordinator
+ * @param others the topology addresses of the other coordinators, sorted by coordinator ID
+ * @param outside whether the client reaches nodes at their outside addresses
+ * @param encrypted whether the client uses TLS, and will therefore also use it with the nodes
  */
 public record ClusterPicture(
         SlotMap map,
@@ -38,7 +38,7 @@ public record ClusterPicture(
         others = List.copyOf(others);
     }
 
-    /** Where the client reaches a node. */
+    /** Returns the address at which the client reaches a node. */
     Address addressOf(Node node) {
         Address own = new Address(node.host(), node.port());
         return outside ? map.outsideOf(node).orElse(own) : own;
@@ -49,8 +49,9 @@ public record ClusterPicture(
     }
 
     /**
-     * The node that this coordinator speaks for. Clients expect that whoever tells them of a cluster is one of its nodes, and would
-     * take a coordinator that names itself for a place for their keys.
+     * Returns the node that this coordinator presents as {@code myself}. Clients expect the server that describes a
+     * cluster to be one of its nodes. If the coordinator listed itself, clients would treat it as a node that stores
+     * keys.
      */
     Optional<Node> spokesman() {
         return map.shards().stream().map(Shard::primary).min(Comparator.comparing(this::isDown));

@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The commands of Redis, and where their keys stand. Immutable. */
+/** The table of Redis commands and their key positions. Immutable. */
 public final class CommandTable {
     private static final int FIELDS = 6;
 
     private final Map<String, Command> commands;
 
     /**
-     * One command.
+     * The description of one command, as in the reply to {@code COMMAND}.
      *
-     * @param name in lower case
-     * @param arity number of words, the name included; negative: at least so many
-     * @param flags as Redis names them
-     * @param first place of the first key, 0 when it has none or {@code movable} says where
-     * @param last place of the last one; negative: counted from the end
-     * @param step from one key to the next
+     * @param name the name in lower case
+     * @param arity the number of arguments including the name; a negative value is a minimum
+     * @param flags the flags as Redis names them
+     * @param first the position of the first key; 0 if the command has no keys, or if {@code movable} locates them
+     * @param last the position of the last key; a negative value counts from the end
+     * @param step the distance between two keys
      * @param movable empty, {@code count:N} or {@code after:WORD}
      */
     record Command(String name, int arity, List<String> flags, int first, int last, int step, String movable) {
@@ -44,9 +44,10 @@ public final class CommandTable {
     }
 
     /**
-     * Reads a table: a command in each line, with blanks between its fields; lines that begin with {@code #} are passed over.
+     * Parses a table with one command per line and spaces between the fields. Lines that start with {@code #} are
+     * ignored.
      *
-     * @throws IllegalArgumentException if a line is no command
+     * @throws IllegalArgumentException if a line is not a valid command description
      */
     public static CommandTable parse(String text) {
         Map<String, Command> commands = new TreeMap<>();
@@ -59,7 +60,7 @@ public final class CommandTable {
 
     private static Command command(String[] fields) {
         if (fields.length < FIELDS) {
-            throw new IllegalArgumentException("'" + String.join(" ", fields) + "' describes no command");
+            throw new IllegalArgumentException("'" + String.join(" ", fields) + "' is not a valid command description");
         }
         return new Command(
                 fields[0],
@@ -80,8 +81,8 @@ public final class CommandTable {
     }
 
     /**
-     * The keys of a command, as far as its words tell. A command that is not in the table is one of a module or of a later Redis:
-     * those have their key in front.
+     * Returns the keys of a command, as far as its arguments identify them. An unknown command is assumed to come from
+     * a module or a later Redis version, and to have its key as the first argument.
      */
     public List<String> keysOf(List<String> words) {
         Optional<Command> known = named(words.get(0));

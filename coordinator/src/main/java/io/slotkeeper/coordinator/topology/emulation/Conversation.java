@@ -7,17 +7,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What one client has said so far, and what it is answered.
+ * Holds the state of one client connection, and computes the replies to its commands.
  *
  * <pre>
- * who it is, what it speaks       HELLO, AUTH, CLIENT, SELECT 0, RESET, QUIT
- * where the nodes are             CLUSTER, SENTINEL, INFO, ROLE, COMMAND
- * tell me of changes              SUBSCRIBE, PSUBSCRIBE and their counterparts
- * any command with a key          MOVED to the node that has it
- * any other                       an error
+ * connection setup         HELLO, AUTH, CLIENT, SELECT 0, RESET, QUIT
+ * topology queries         CLUSTER, SENTINEL, INFO, ROLE, COMMAND
+ * change notifications     SUBSCRIBE, PSUBSCRIBE, UNSUBSCRIBE, PUNSUBSCRIBE
+ * any command with a key   a MOVED redirection to the node that owns the key
+ * any other command        an error
  * </pre>
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 public final class Conversation {
     private static final Reply NO_AUTH = Reply.problem("NOAUTH Authentication required.");
@@ -31,48 +31,55 @@ public final class Conversation {
     private boolean ended;
     private String name = "";
 
-    /** Knows the passwords. */
+    /** Checks client passwords. */
     public interface Doorkeeper {
-        /** Whether a client has to show one. */
+        /** Returns whether clients must authenticate. */
         boolean asks();
 
-        /** Whether it is a right one. */
+        /** Returns whether the password is valid. */
         boolean admits(String password);
     }
 
-    /** @param number names the connection in {@code CLIENT ID} */
+    /**
+     * Creates the session for a new connection.
+     *
+     * @param number the connection ID that {@code CLIENT ID} returns
+     */
     public Conversation(long number, CommandTable commands, Doorkeeper doorkeeper) {
         this.number = number;
         this.commands = commands;
         this.doorkeeper = doorkeeper;
     }
 
-    /** Version of the Redis protocol that it has chosen: 2 or 3. */
+    /** Returns the RESP version that the client has chosen: 2 or 3. */
     public int protocol() {
         return protocol;
     }
 
-    /** Whether it wants the connection to be closed. */
+    /** Returns whether the client has sent {@code QUIT}. */
     public boolean isEnded() {
         return ended;
     }
 
-    /** Whether it waits for events. */
+    /** Returns whether the client has any subscription. */
     public boolean isSubscribed() {
         return !subscriptions.isEmpty();
     }
 
-    /** What it is told of an event; nothing if it has not subscribed to its channel. */
+    /**
+     * Returns the Pub/Sub messages for an event. The list is empty if the client has not subscribed to the event's
+     * channel.
+     */
     public List<Reply> told(SentinelEvents.Published event) {
         return subscriptions.told(event);
     }
 
     /**
-     * Answers a command.
+     * Executes a command.
      *
-     * @param words name and arguments, one character for each byte; at least one word
-     * @param picture the cluster now
-     * @return usually one answer; a subscription has one for each channel
+     * @param words the command name and its arguments, with one character per byte; must not be empty
+     * @param picture the current topology
+     * @return usually one reply; a subscription command has one reply per channel
      */
     public List<Reply> answer(List<String> words, ClusterPicture picture) {
         String command = words.get(0).toLowerCase(Locale.ROOT);
@@ -86,9 +93,9 @@ public final class Conversation {
         return subscriptions.take(command, words).orElseGet(() -> List.of(tell(command, words, picture)));
     }
 
-    // --- who it is -----------------------------------------------------------------------------------------------
+    // --- connection setup ----------------------------------------------------------------------------------------
 
-    /** What may be said before a password was shown. */
+    /** Handles the commands that are allowed before authentication. Returns empty for all other commands. */
     private Optional<Reply> introduce(String command, List<String> words, ClusterPicture picture) {
         return switch (command) {
             case "hello" -> Optional.of(hello(words, picture));
@@ -112,7 +119,10 @@ public final class Conversation {
         };
     }
 
-    /** The refusal, if the password is wrong. Users are not told apart: all that they could do here is to ask. */
+    /**
+     * Checks a password, and returns the error reply if it is wrong. The user name is ignored, because this port is
+     * read-only for all users.
+     */
     private Optional<Reply> admit(String password) {
         admitted = !doorkeeper.asks() || doorkeeper.admits(password);
         return admitted
@@ -165,7 +175,7 @@ public final class Conversation {
                 Reply.items()));
     }
 
-    // --- what it asks --------------------------------------------------------------------------------------------
+    // --- queries -------------------------------------------------------------------------------------------------
 
     private Reply tell(String command, List<String> words, ClusterPicture picture) {
         return switch (command) {
@@ -181,7 +191,7 @@ public final class Conversation {
                 words.size() == 2 && words.get(1).equals("0")
                         ? Reply.OK
                         : Reply.problem("ERR SELECT is not allowed in cluster mode");
-            // Some clients look at settings before they do anything; an empty answer lets them go on.
+            // Some clients run CONFIG GET before anything else. An empty reply lets them continue.
             case "config" ->
                 words.size() > 2 && words.get(1).equalsIgnoreCase("get") ? Reply.fields() : elsewhere(command);
             case "client" -> client(words);
@@ -254,7 +264,7 @@ public final class Conversation {
         };
     }
 
-    /** As a node that does not own the key's slot. */
+    /** Redirects a command like a cluster node that does not own the key's slot. */
     private Reply redirect(String command, List<String> words, ClusterPicture picture) {
         List<String> keys = commands.keysOf(words);
         if (keys.isEmpty()) {
@@ -267,8 +277,7 @@ public final class Conversation {
     }
 
     private static Reply elsewhere(String command) {
-        return Reply.problem("ERR this is a coordinator, which knows where keys are but has none: send '" + command
-                + "' to a node, see CLUSTER NODES");
+        return Reply.problem("ERR this is a coordinator, which stores no keys: send '" + command + "' to a node, see CLUSTER NODES");
     }
 
     private static Reply wrongNumber(String command) {

@@ -2,13 +2,13 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import java.util.regex.Pattern;
 
-/** Patterns of channels: {@code *} stands for anything and {@code ?} for one character. Stateless. */
+/** Compiles channel patterns, in which {@code *} matches any text and {@code ?} matches one character. Stateless. */
 final class Glob {
     private Glob() {}
 
     static Pattern compile(String pattern) {
         StringBuilder regex = new StringBuilder();
-        // Several in a row mean no more than one, and would take a matcher ages.
+        // Collapse consecutive stars: they match the same text as one star, but cause excessive backtracking.
         for (char c : pattern.replaceAll("\\*+", "*").toCharArray()) {
             regex.append(
                     switch (c) {

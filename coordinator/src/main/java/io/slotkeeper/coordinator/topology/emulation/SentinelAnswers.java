@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** {@code SENTINEL …}: each shard is a master, and its id the master's name. Stateless. */
+/**
+ * Answers {@code SENTINEL} subcommands. Each shard appears as a monitored master, with the shard ID as the master name.
+ * Stateless.
+ */
 final class SentinelAnswers {
     private SentinelAnswers() {}
 
@@ -39,14 +42,13 @@ final class SentinelAnswers {
             case "ckquorum" ->
                 ofShard(words, picture, shard -> new Reply.Status("OK " + sentinels(picture) + " usable Sentinels."));
             default ->
-                Reply.problem("ERR a coordinator answers SENTINEL GET-MASTER-ADDR-BY-NAME, MASTERS, MASTER, REPLICAS,"
-                        + " SENTINELS and CKQUORUM; changes are made with slotkeeper");
+                Reply.problem("ERR a coordinator supports only SENTINEL GET-MASTER-ADDR-BY-NAME, MASTERS, MASTER, REPLICAS," + " SENTINELS and CKQUORUM; use the slotkeeper command to change the cluster");
         };
     }
 
     private static Reply address(List<String> words, ClusterPicture picture) {
         if (words.size() != 3) {
-            return Reply.problem("ERR SENTINEL GET-MASTER-ADDR-BY-NAME wants the name of a shard, as s1");
+            return Reply.problem("ERR SENTINEL GET-MASTER-ADDR-BY-NAME requires the name of a shard, e.g. s1");
         }
         return picture.map()
                 .shard(words.get(2))

@@ -10,27 +10,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a Sentinel would publish, from two pictures of the cluster.
+ * Computes the events that a Sentinel would publish for the difference between two topology views.
  *
  * <pre>
- * a shard's primary is at another address     +switch-master   s1 127.0.0.1 7000 127.0.0.1 7001
- * a replica is new, or at another address     +slave           slave 127.0.0.1:7000 127.0.0.1 7000 @ s1 127.0.0.1 7001
- * the process of a node is gone, or back      +sdown, -sdown   as above, or: master s1 127.0.0.1 7001
- * a shard is new, or gone                     +monitor, -monitor
+ * change                            channel              example message
+ * a primary has a new address       +switch-master       s1 127.0.0.1 7000 127.0.0.1 7001
+ * a replica is new or has moved     +slave               slave 127.0.0.1:7000 127.0.0.1 7000 @ s1 127.0.0.1 7001
+ * a node is down, or up again       +sdown, -sdown       as for +slave, or: master s1 127.0.0.1 7001
+ * a shard was added or removed      +monitor, -monitor
  * </pre>
  */
 public final class SentinelEvents {
     private SentinelEvents() {}
 
     /**
-     * One message.
+     * One Pub/Sub message.
      *
-     * @param channel as {@code +switch-master}
-     * @param text what is published there
+     * @param channel the channel, for example {@code +switch-master}
+     * @param text the payload
      */
     public record Published(String channel, String text) {}
 
-    /** In the order in which they are to be sent. */
+    /** Returns the events between two views, in the order in which they must be sent. */
     public static List<Published> between(ClusterPicture before, ClusterPicture after) {
         List<Published> events = new ArrayList<>();
         for (Shard shard : after.map().shards()) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** {@code INFO}: what clients look for in it before they trust a server. Stateless. */
+/** Builds the reply to {@code INFO}, with the fields that clients check before they use a server. Stateless. */
 final class ServerInfo {
     private static final Set<String> EVERYTHING = Set.of("all", "default", "everything");
 

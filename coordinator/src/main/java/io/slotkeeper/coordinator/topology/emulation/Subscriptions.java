@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What one client wants to be told of. For one thread. */
+/** Tracks the Pub/Sub subscriptions of one client. Not thread-safe. */
 final class Subscriptions {
-    /** More than a Sentinel has channels. */
+    /** The subscription limit, which exceeds the number of channels that a Sentinel has. */
     private static final int MOST = 256;
 
     private final Set<String> channels = new LinkedHashSet<>();
@@ -28,7 +28,7 @@ final class Subscriptions {
         patterns.clear();
     }
 
-    /** The answers to a command that is about subscriptions; empty for any other. */
+    /** Handles a subscribe or unsubscribe command, and returns its replies. Returns empty for any other command. */
     Optional<List<Reply>> take(String command, List<String> words) {
         List<String> names = words.subList(1, words.size());
         return switch (command) {
@@ -44,7 +44,7 @@ final class Subscriptions {
             return List.of(Reply.problem("ERR wrong number of arguments for '" + command + "' command"));
         }
         if (count() + names.size() > MOST) {
-            return List.of(Reply.problem("ERR more than " + MOST + " subscriptions: a coordinator has fewer channels"));
+            return List.of(Reply.problem("ERR more than " + MOST + " subscriptions are not allowed on a coordinator"));
         }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {
@@ -79,7 +79,7 @@ final class Subscriptions {
         return channels.size() + patterns.size();
     }
 
-    /** Once for the channel and once for each pattern that matches, as Redis does. */
+    /** Returns one message for the channel and one for each matching pattern, as Redis does. */
     List<Reply> told(SentinelEvents.Published event) {
         List<Reply> messages = new ArrayList<>();
         if (channels.contains(event.channel())) {

@@ -1,5 +1,5 @@
 /**
- * What a coordinator answers in the Redis protocol: where the nodes are, as Redis Cluster and as Sentinel tell it. Pure: from
- * a command and a picture of the cluster to the answer.
+ * Emulates the topology commands of Redis Cluster and Sentinel. The code does no I/O: it maps a command and a topology
+ * view to a reply.
  */
 package io.slotkeeper.coordinator.topology.emulation;
