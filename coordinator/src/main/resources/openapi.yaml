@@ -2,9 +2,9 @@ openapi: 3.1.0
 info:
   title: Slotkeeper coordinator
   version: '1'
-  summary: The slot map of a Redis Cluster, its changes, and planned or forced promotions.
+  summary: Read and stream the slot map of a Redis Cluster, and run failovers, switchovers and slot migrations.
   description: >-
-    Any coordinator answers reads. Errors are RFC 9457 problem documents whose code is stable. Frames, the event bus and
+    Any coordinator serves reads. Errors are RFC 9457 problem documents with a stable code. Frames, the event bus and
     the TCP bridge are described in docs/protocol.md. Later releases may add fields to any response, so clients must
     ignore fields that they do not know. Request bodies with unknown fields are rejected.
   license: {name: Apache-2.0, identifier: Apache-2.0}
@@ -14,26 +14,26 @@ security:
   - {}
   - token: []
 tags:
-  - {name: slots, description: Where things are}
-  - {name: cluster, description: How things are}
-  - {name: service, description: The coordinator itself}
+  - {name: slots, description: The slot map and the location of slots and keys}
+  - {name: cluster, description: Cluster status and administration}
+  - {name: service, description: 'Health checks, metrics and backup of the coordinator'}
 paths:
   /v1/slots:
     get:
       operationId: getSlots
       tags: [slots]
-      summary: The whole slot map as a snapshot frame
+      summary: Get the whole slot map as a snapshot frame
       parameters:
         - $ref: '#/components/parameters/IfNoneMatch'
       responses:
         '200':
-          description: The snapshot frame; ETag is its version in quotes
+          description: The snapshot frame. The ETag is the map version in quotes
           headers:
             ETag: {schema: {type: string}, example: '"41"'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Snapshot'}
-        '304': {description: The map is still at the version of If-None-Match}
+        '304': {description: The map is still at the version given in If-None-Match}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
@@ -41,11 +41,11 @@ paths:
     get:
       operationId: streamSlots
       tags: [slots]
-      summary: WebSocket of change frames (subprotocol slotkeeper.v1.json)
+      summary: Stream slot map changes over a WebSocket (subprotocol slotkeeper.v1.json)
       parameters:
         - $ref: '#/components/parameters/StreamSince'
       responses:
-        '101': {description: 'Switched to WebSocket; frames are Snapshot and Change'}
+        '101': {description: Switched to WebSocket. Each frame is a Snapshot or a Change}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -56,12 +56,12 @@ paths:
     get:
       operationId: getSlot
       tags: [slots]
-      summary: The shard that serves a slot
+      summary: Get the shard that serves a slot
       parameters:
         - $ref: '#/components/parameters/Slot'
       responses:
         '200':
-          description: The location
+          description: The shard and its nodes
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Location'}
@@ -73,13 +73,13 @@ paths:
     get:
       operationId: getSlotContent
       tags: [slots]
-      summary: How many keys a slot holds, and how large they are
-      description: Counted when it is asked for, by a replica if there is one.
+      summary: Get the number and size of the keys in a slot
+      description: The keys are counted for each request, on a replica if the shard has one.
       parameters:
         - $ref: '#/components/parameters/Slot'
       responses:
         '200':
-          description: What the slot holds
+          description: The number and size of the keys
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SlotContent'}
@@ -94,12 +94,12 @@ paths:
     get:
       operationId: getKey
       tags: [slots]
-      summary: The slot and shard of a key
+      summary: Get the slot and shard of a key
       parameters:
         - $ref: '#/components/parameters/Key'
       responses:
         '200':
-          description: The location
+          description: The slot with its shard and nodes
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Location'}
@@ -112,7 +112,7 @@ paths:
     get:
       operationId: getShards
       tags: [cluster]
-      summary: All shards with their diagnoses
+      summary: List all shards with their findings
       responses:
         '200':
           description: The shards
@@ -128,7 +128,7 @@ paths:
     get:
       operationId: getShard
       tags: [cluster]
-      summary: One shard with its diagnoses
+      summary: Get one shard with its findings
       parameters:
         - $ref: '#/components/parameters/ShardId'
       responses:
@@ -147,13 +147,13 @@ paths:
     post:
       operationId: failover
       tags: [cluster]
-      summary: Promote a replica at once
+      summary: Promote a replica immediately
       parameters:
         - $ref: '#/components/parameters/ShardId'
       requestBody: {$ref: '#/components/requestBodies/Promotion'}
       responses:
         '200':
-          description: The new primary is active; or, with dryRun, who would be
+          description: The new primary is active. With dryRun, the replica that would be promoted
           content:
             application/json:
               schema:
@@ -181,7 +181,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Promotion'}
       responses:
         '200':
-          description: The new primary is active; or, with dryRun, who would be
+          description: The new primary is active. With dryRun, the replica that would be promoted
           content:
             application/json:
               schema:
@@ -203,10 +203,10 @@ paths:
     get:
       operationId: getPlacement
       tags: [cluster]
-      summary: What the loss of each zone and of each host would do to the shards
+      summary: Show how the loss of each zone and each host would affect the shards
       responses:
         '200':
-          description: Zones first, then hosts
+          description: One entry per zone, followed by one entry per host
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Placement'}
@@ -218,10 +218,10 @@ paths:
     get:
       operationId: getCoordinators
       tags: [cluster]
-      summary: The coordinators of the group, and those that wait to be added
+      summary: List the coordinators of the group and those waiting to be added
       responses:
         '200':
-          description: By id
+          description: The coordinators, sorted by ID
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Group'}
@@ -232,11 +232,11 @@ paths:
     post:
       operationId: addCoordinator
       tags: [cluster]
-      summary: Add a coordinator that waits for it, or one that has moved to another address
+      summary: Add a coordinator that is waiting to join, or that has changed its address
       requestBody: {$ref: '#/components/requestBodies/Voter'}
       responses:
         '200':
-          description: It votes
+          description: The coordinator is now a voter
           content:
             application/json:
               schema: {$ref: '#/components/schemas/GroupChanged'}
@@ -254,12 +254,12 @@ paths:
     delete:
       operationId: removeCoordinator
       tags: [cluster]
-      summary: Take a coordinator out of the group; it ends if it runs
+      summary: Remove a coordinator from the group. A running coordinator then exits
       parameters:
         - $ref: '#/components/parameters/CoordinatorId'
       responses:
         '200':
-          description: It has no vote any more
+          description: The coordinator is no longer a voter
           content:
             application/json:
               schema: {$ref: '#/components/schemas/GroupChanged'}
@@ -275,11 +275,11 @@ paths:
     get:
       operationId: getBackup
       tags: [service]
-      summary: What the log has led to, for `slotkeeper coordinator restore`
-      description: It holds the hashes of declared passwords, so where there are tokens it needs one that is marked `admin`.
+      summary: Get a backup of the coordinator state for `slotkeeper coordinator restore`
+      description: The backup contains the password hashes of managed users. If API tokens are configured, this request needs a token that is marked `admin`.
       responses:
         '200':
-          description: The state as this coordinator has applied it
+          description: The state as applied on this coordinator
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Backup'}
@@ -292,14 +292,15 @@ paths:
     post:
       operationId: adopt
       tags: [cluster]
-      summary: Take a running Redis Cluster over
+      summary: Adopt a running Redis Cluster
       description: >-
-        Checks the cluster, then switches its own failover off with CONFIG SET, and keeps the former settings in the log. Answered
-        when that is committed; /v1/status has the phase taking-over until all nodes are configured.
+        Checks the cluster, disables its built-in failover with CONFIG SET, and saves the previous settings in the Raft
+        log. The response is sent when the change is committed. /v1/status shows the phase taking-over until all nodes
+        are configured.
       requestBody: {$ref: '#/components/requestBodies/Custody'}
       responses:
         '200':
-          description: It is committed, or a dry run found nothing in its way
+          description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustodyTold'}
@@ -317,13 +318,14 @@ paths:
     post:
       operationId: observe
       tags: [cluster]
-      summary: Watch a running Redis Cluster
+      summary: Observe a running Redis Cluster without changing it
       description: >-
-        Publishes its slot map and follows its own failovers, says what would be done, and does nothing.
+        Publishes the cluster's slot map and follows the failovers that the cluster performs itself. Slotkeeper reports
+        what it would do, but takes no action.
       requestBody: {$ref: '#/components/requestBodies/Custody'}
       responses:
         '200':
-          description: It is committed, or a dry run found nothing in its way
+          description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustodyTold'}
@@ -341,14 +343,14 @@ paths:
     post:
       operationId: release
       tags: [cluster]
-      summary: Hand the cluster back
+      summary: Release the cluster from management
       description: >-
-        The nodes get their former settings and their own failover back; /v1/status has the phase handing-back until then.
-        Refused while an operation has not ended or a primary is being elected.
+        Restores the previous settings and the built-in failover on all nodes. /v1/status shows the phase handing-back
+        until that is done. The request is refused while an operation is unfinished or a primary is being elected.
       requestBody: {$ref: '#/components/requestBodies/Custody'}
       responses:
         '200':
-          description: It is committed, or a dry run found nothing in its way
+          description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustodyTold'}
@@ -366,14 +368,14 @@ paths:
     post:
       operationId: drill
       tags: [cluster]
-      summary: Make a fault on purpose
+      summary: Inject a fault for a drill
       description: >-
-        Only where agents and coordinators were started with --allow-drills, and only in a healthy cluster. The drill stands
-        in the history, with the code DRILL, before the fault is made.
+        Requires a healthy cluster, and agents and coordinators that were started with --allow-drills. The drill is
+        recorded in the history with the code DRILL before the fault is injected.
       requestBody: {$ref: '#/components/requestBodies/Drill'}
       responses:
         '200':
-          description: The fault is made (a switchover is started), or a dry run found nothing in its way
+          description: The fault is injected (for a switchover, started), or the dry run found no obstacle
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DrillBegun'}
@@ -392,13 +394,13 @@ paths:
     post:
       operationId: reassign
       tags: [cluster]
-      summary: Give the slots of a shard to others when all its nodes are lost with their data
+      summary: Reassign the slots of a shard that has lost all its nodes and their data
       parameters:
         - $ref: '#/components/parameters/ShardId'
       requestBody: {$ref: '#/components/requestBodies/Reassign'}
       responses:
         '200':
-          description: It is done
+          description: The slots are reassigned. With dryRun, the shards that would get them
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -417,7 +419,7 @@ paths:
     get:
       operationId: getNodes
       tags: [cluster]
-      summary: All nodes and their agents
+      summary: List all nodes and their agents
       responses:
         '200':
           description: The nodes
@@ -433,7 +435,7 @@ paths:
     get:
       operationId: getNode
       tags: [cluster]
-      summary: One node
+      summary: Get one node
       parameters:
         - $ref: '#/components/parameters/NodeId'
       responses:
@@ -452,13 +454,13 @@ paths:
     post:
       operationId: drain
       tags: [cluster]
-      summary: Make a node safe to stop, or undo that
+      summary: Drain a node so that it is safe to stop, or undo the drain
       parameters:
         - $ref: '#/components/parameters/NodeId'
       requestBody: {$ref: '#/components/requestBodies/Drain'}
       responses:
         '200':
-          description: It is done
+          description: The node is drained, the drain is undone, or the dry run found no obstacle
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -477,10 +479,10 @@ paths:
     get:
       operationId: getDeclared
       tags: [cluster]
-      summary: ACL users, settings and functions that all nodes have alike; no passwords
+      summary: List the managed ACL users, settings and function libraries, without passwords
       responses:
         '200':
-          description: By name
+          description: The managed items, sorted by name
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Declared'}
@@ -491,11 +493,11 @@ paths:
     post:
       operationId: declare
       tags: [cluster]
-      summary: Have an ACL user, a setting or a library of functions the same on all nodes, or do so no more
+      summary: Set or remove a managed ACL user, setting or function library on all nodes
       requestBody: {$ref: '#/components/requestBodies/Declaration'}
       responses:
         '200':
-          description: All nodes that answer have it
+          description: All reachable nodes have applied the change
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -513,12 +515,12 @@ paths:
     post:
       operationId: checkDeclaration
       tags: [cluster]
-      summary: Check a declaration without changing anything
-      description: Runs the checks of POST /v1/declared. A server also validates the rules of a user, but not the value of a setting or the code of a library. The user that the agents log in with is refused with AGENT_USER.
+      summary: Check a change to a managed user, setting or library without applying it
+      description: Runs the checks of POST /v1/declared. A server also validates the rules of a user, but not the value of a setting or the code of a library. A change to the user that the agents log in with is refused with AGENT_USER.
       requestBody: {$ref: '#/components/requestBodies/Declaration'}
       responses:
         '200':
-          description: The declaration passes the checks
+          description: The change passes the checks
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -540,7 +542,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Pause'}
       responses:
         '200':
-          description: It is done
+          description: The pause has started
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -563,7 +565,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Resume'}
       responses:
         '200':
-          description: It is done
+          description: The pause has ended
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Upkept'}
@@ -582,13 +584,13 @@ paths:
     get:
       operationId: getHistory
       tags: [cluster]
-      summary: What happened and why, oldest first
+      summary: List history events with their reasons, oldest first
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/HistorySince'
       responses:
         '200':
-          description: The newest entries
+          description: The most recent events
           content:
             application/json:
               schema: {$ref: '#/components/schemas/History'}
@@ -600,7 +602,7 @@ paths:
     get:
       operationId: getOperations
       tags: [cluster]
-      summary: Operations under way and the last ones that ended, oldest first
+      summary: List unfinished and recently ended operations, oldest first
       responses:
         '200':
           description: The operations
@@ -613,11 +615,11 @@ paths:
     post:
       operationId: startOperation
       tags: [cluster]
-      summary: Begin an operation, or with dryRun only plan it
+      summary: Start an operation, or only plan it with dryRun
       requestBody: {$ref: '#/components/requestBodies/Operation'}
       responses:
         '200':
-          description: The operation runs or queues; with dryRun its plan
+          description: The running or queued operation. With dryRun, its plan
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OperationAnswer'}
@@ -636,7 +638,7 @@ paths:
     get:
       operationId: getOperation
       tags: [cluster]
-      summary: One operation
+      summary: Get one operation
       parameters:
         - $ref: '#/components/parameters/OperationId'
       responses:
@@ -652,12 +654,12 @@ paths:
     delete:
       operationId: abortOperation
       tags: [cluster]
-      summary: 'Abort it: open slots are finished or taken back, the rest stays'
+      summary: Abort an operation. Slots being migrated are completed or rolled back, and all other slots stay where they are
       parameters:
         - $ref: '#/components/parameters/OperationId'
       responses:
         '200':
-          description: It is being aborted
+          description: The operation is being aborted
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Operation'}
@@ -673,7 +675,7 @@ paths:
     post:
       operationId: pauseOperation
       tags: [cluster]
-      summary: 'Pause it: open slots are finished first, those of a throttled operation are given up'
+      summary: Pause an operation. Slots being migrated are completed first, or abandoned if the operation is throttled
       parameters:
         - $ref: '#/components/parameters/OperationId'
       responses:
@@ -697,7 +699,7 @@ paths:
     post:
       operationId: resumeOperation
       tags: [cluster]
-      summary: Let it go on
+      summary: Resume a paused operation
       parameters:
         - $ref: '#/components/parameters/OperationId'
       responses:
@@ -721,7 +723,7 @@ paths:
     post:
       operationId: throttleOperation
       tags: [cluster]
-      summary: Move faster or slower
+      summary: Change the migration rate of an operation
       parameters:
         - $ref: '#/components/parameters/OperationId'
       requestBody: {$ref: '#/components/requestBodies/Throttle'}
@@ -746,10 +748,10 @@ paths:
     get:
       operationId: getTrends
       tags: [cluster]
-      summary: The last hour, a value for every ten seconds
+      summary: Get cluster metrics for the last hour, with one value per ten seconds
       responses:
         '200':
-          description: The figures, as this coordinator has kept them since it started
+          description: The metrics that this coordinator has collected since it started
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Trends'}
@@ -760,7 +762,7 @@ paths:
     get:
       operationId: getStatus
       tags: [cluster]
-      summary: The cluster at a glance
+      summary: Get the status of the whole cluster
       responses:
         '200':
           description: The status
@@ -776,12 +778,12 @@ paths:
     get:
       operationId: live
       tags: [service]
-      summary: Whether the process works; it may still wait for the other coordinators of its group
+      summary: Check that the process is alive. It may still be waiting for the other coordinators of its group
       parameters:
         - {$ref: '#/components/parameters/Serving'}
       responses:
         '200':
-          description: It does
+          description: The process is alive
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Live'}
@@ -791,10 +793,10 @@ paths:
     get:
       operationId: ready
       tags: [service]
-      summary: Whether every shard serves; the problem says what is being waited for
+      summary: Check that every shard is serving. If not, the problem document gives the reason
       responses:
         '200':
-          description: They do
+          description: All shards are serving
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ready'}
@@ -806,7 +808,7 @@ paths:
     get:
       operationId: metrics
       tags: [service]
-      summary: Metrics in the text format of Prometheus
+      summary: Get the metrics in the Prometheus text format
       responses:
         '200':
           description: The metrics
@@ -820,7 +822,7 @@ paths:
     get:
       operationId: openapi
       tags: [service]
-      summary: This document
+      summary: Get this OpenAPI document
       responses:
         '200':
           description: The document
@@ -834,7 +836,7 @@ paths:
     get:
       operationId: index
       tags: [service]
-      summary: A list of what is here
+      summary: List the main endpoints
       responses:
         '200':
           description: The list
@@ -850,27 +852,27 @@ components:
       type: http
       scheme: bearer
       description: >-
-        Wanted by coordinators with --api-tokens-file, for everything but /health. Tokens marked `read` allow GET, those marked
-        `admin` all.
+        Required for all paths except /health if the coordinator runs with --api-tokens-file. Tokens marked `read` allow
+        GET requests, and tokens marked `admin` allow all requests.
   parameters:
     OperationId:
       name: id
       in: path
       required: true
-      description: Number of the operation
+      description: ID of the operation
       schema: {type: integer, minimum: 1}
     IfNoneMatch:
-      {name: If-None-Match, in: header, description: ETag of an earlier answer, schema: {type: string}, example: '"41"'}
+      {name: If-None-Match, in: header, description: ETag of an earlier response, schema: {type: string}, example: '"41"'}
     Serving:
       name: serving
       in: query
       allowEmptyValue: true
-      description: With it the answer is 503 for as long as this coordinator waits for the others of its group
+      description: If present, the response is 503 while this coordinator is waiting for the rest of its group
       schema: {type: string}
     StreamSince:
       name: since
       in: query
-      description: The version that the client has; without it the first frame is a snapshot
+      description: The map version that the client has. If omitted, the first frame is a snapshot
       schema: {type: integer, format: int64, minimum: 0}
       example: 41
     Slot: {name: slot, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 16383}, example: 12182}
@@ -878,23 +880,23 @@ components:
       name: key
       in: path
       required: true
-      description: The key's bytes; whatever is not plain text is written as percent escapes, a slash as %2F
+      description: The bytes of the key. Percent-encode everything that is not plain text, and write a slash as %2F
       schema: {type: string, minLength: 1}
       example: foo
     ShardId: {name: id, in: path, required: true, schema: {type: string}, example: s1}
     NodeId:
-      {name: id, in: path, required: true, description: Node id or agent name, schema: {type: string}, example: a1}
+      {name: id, in: path, required: true, description: Node ID or agent name, schema: {type: string}, example: a1}
     CoordinatorId:
       {name: id, in: path, required: true, schema: {type: string}, example: c4}
     Limit:
       name: limit
       in: query
-      description: How many of the newest entries
+      description: Maximum number of events. The most recent events are returned
       schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
     HistorySince:
       name: since
       in: query
-      description: Only entries with a greater sequence
+      description: Return only events with a higher sequence number
       schema: {type: integer, format: int64, minimum: 0, default: 0}
   requestBodies:
     Promotion:
@@ -975,11 +977,11 @@ components:
             required: [keysPerSecond]
             additionalProperties: false
             properties:
-              keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000, description: '0: as many as the nodes have time for; the maximum: at full speed'}
+              keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000, description: 'Migration rate. 0 adapts the rate to the spare capacity of the nodes, and the maximum value means full speed'}
           example: {keysPerSecond: 1000}
   responses:
     Problem:
-      description: The request was refused, or something failed
+      description: The request was refused or has failed
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -995,7 +997,7 @@ components:
       type: integer
       format: int64
       minimum: 0
-      description: Grows by one with every change of the slot map
+      description: Version of the slot map. Increases by one with every change
     NodeRef:
       type: object
       required: [id, host, port, zone]
@@ -1006,7 +1008,7 @@ components:
         zone: {type: string, description: Failure domain; empty when unknown}
         outside:
           type: object
-          description: Where clients outside reach it, when that is not its own address
+          description: The address at which outside clients reach the node, if it differs from the node's own address
           required: [host, port]
           properties:
             host: {type: string}
@@ -1014,7 +1016,7 @@ components:
       example: {id: 07c37dfeb235213a872192d90877d0cd55635b91, host: 10.0.0.1, port: 6379, zone: a}
     SlotRanges:
       type: array
-      description: First and last slot of each range, ascending
+      description: The first and last slot of each range, in ascending order
       items:
         type: array
         minItems: 2
@@ -1047,7 +1049,7 @@ components:
         type: object
         required: [from, to, slots]
         properties:
-          from: {type: string, description: Their owner}
+          from: {type: string, description: The shard that owns the slots}
           to: {type: string}
           slots: {type: array, items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}}
     Change:
@@ -1059,7 +1061,7 @@ components:
         cause: {type: string, description: Stable reason code}
         shards:
           type: array
-          description: Each replaces the shard of that id whole
+          description: The changed shards. Each entry completely replaces the shard with the same ID
           items: {$ref: '#/components/schemas/Shard'}
         migrations: {$ref: '#/components/schemas/Migrations'}
         removedShards: {type: array, items: {type: string}}
@@ -1084,13 +1086,13 @@ components:
         primary: {$ref: '#/components/schemas/NodeRef'}
         replicas: {type: array, items: {$ref: '#/components/schemas/NodeRef'}}
         slotCount: {type: integer, minimum: 0, maximum: 16384}
-        refusal: {type: string, description: Why a client that writes to it would be refused or get no answer now; empty when it serves}
-        maxLagBytes: {type: integer, format: int64, minimum: -1, description: -1 when unknown}
-        leaseMillis: {type: integer, format: int64, minimum: -1, description: How long the primary may accept writes without a renewal. Longer than the setting where renewals come late; -1 when unknown}
-        silenceMillis: {type: integer, format: int64, minimum: -1, description: So long after its last heartbeat the primary is replaced when its host has fallen silent; -1 when unknown}
+        refusal: {type: string, description: Why a write to this shard would be refused or get no reply now; empty if the shard is serving}
+        maxLagBytes: {type: integer, format: int64, minimum: -1, description: Largest replication lag among the replicas; -1 if unknown}
+        leaseMillis: {type: integer, format: int64, minimum: -1, description: How long the primary may accept writes without a lease renewal. Exceeds the configured lease if renewals arrive late; -1 if unknown}
+        silenceMillis: {type: integer, format: int64, minimum: -1, description: 'Time from the last heartbeat until the primary is replaced, if its host becomes unreachable; -1 if unknown'}
         findings:
           type: array
-          description: Diagnoses, most urgent first
+          description: Diagnosed problems, most urgent first
           items:
             type: object
             required: [code, text]
@@ -1105,7 +1107,7 @@ components:
         shards: {type: array, items: {$ref: '#/components/schemas/ShardStatus'}}
     NodeStatus:
       type: object
-      description: What is null is not known, as the node has not been heard of or does not answer
+      description: A null field is unknown, because no heartbeat has arrived for the node or the node does not respond
       required: [id, host, port, zone, agent, shard, role, process, agentAlive, membership, reportAgeMillis, lagBytes,
         drained, serverVersion, offset, keys, linkUp, load, problem, problemText, note]
       properties:
@@ -1122,15 +1124,15 @@ components:
           type: string
           enum: [joined, left, unknown]
           description: The agent's membership as this coordinator sees it; unknown if it has not been a member since the coordinator started
-        reportAgeMillis: {type: integer, format: int64, minimum: -1, description: -1 when there was no report}
-        lagBytes: {type: integer, format: int64, minimum: -1, description: -1 when unknown}
-        drained: {type: boolean, description: 'About to be restarted by somebody, and not promoted until then'}
+        reportAgeMillis: {type: integer, format: int64, minimum: -1, description: Age of the latest heartbeat; -1 if none has arrived}
+        lagBytes: {type: integer, format: int64, minimum: -1, description: Replication lag; -1 if unknown}
+        drained: {type: boolean, description: 'The node is drained for a restart, and is not promoted until then'}
         serverVersion: {type: [string, 'null']}
         offset: {type: [integer, 'null'], format: int64}
         keys: {type: [integer, 'null'], format: int64}
         linkUp: {type: [boolean, 'null']}
         load: {$ref: '#/components/schemas/Load'}
-        problem: {type: string, description: NONE when the node can be used}
+        problem: {type: string, description: Why the node cannot be used; NONE if it can be used}
         problemText: {type: string}
         note: {type: string}
     Nodes:
@@ -1146,7 +1148,7 @@ components:
         at: {type: string, format: date-time}
         atMillis: {type: integer, format: int64}
         version: {$ref: '#/components/schemas/Version'}
-        shard: {type: string, description: Empty when it is about a node or the cluster}
+        shard: {type: string, description: Empty if the event concerns a node or the whole cluster}
         event: {type: string}
         code: {type: string}
         text: {type: string}
@@ -1173,11 +1175,11 @@ components:
         id: {type: integer, minimum: 1}
         kind: {type: string, enum: [move, rebalance, add-shard, drain-shard, remove-shard, add-replica, remove-replica, forget-node, revert]}
         state: {type: string, enum: [queued, running, paused, aborting, done, aborted]}
-        code: {type: string, description: Stable code of the last change of state}
-        text: {type: string, description: What it is to do}
-        reason: {type: string, description: Why it is in this state; may be empty}
-        waitingFor: {type: string, description: What keeps it from going on or from ending; may be empty}
-        shard: {type: string, description: The shard that it is about; may be empty}
+        code: {type: string, description: Stable reason code of the last state change}
+        text: {type: string, description: Description of the operation}
+        reason: {type: string, description: Why the operation is in this state; may be empty}
+        waitingFor: {type: string, description: What prevents the operation from continuing or completing; may be empty}
+        shard: {type: string, description: The shard that the operation concerns; may be empty}
         startedAt: {type: string, format: date-time}
         endedAt: {type: [string, 'null'], format: date-time}
         keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000}
@@ -1190,20 +1192,20 @@ components:
       type: object
       required: [slots, slotsDone, slotsOpen, slotsWaiting, slotsSkipped, keys, bytes, keysTotal, keysPerSecond, bytesPerSecond, etaMillis]
       properties:
-        slots: {type: integer, description: That the operation moves}
+        slots: {type: integer, description: Total number of slots that the operation migrates}
         slotsDone: {type: integer}
         slotsOpen: {type: integer}
         slotsWaiting: {type: integer}
-        slotsSkipped: {type: integer, description: That stay because of a big key}
-        keys: {type: integer, description: Moved so far}
-        bytes: {type: integer, description: Their size}
-        keysTotal: {type: integer, description: 'Of all slots that move, estimated from what the nodes hold'}
-        keysPerSecond: {type: integer, description: Over the last ten seconds}
-        bytesPerSecond: {type: integer, description: Over the last ten seconds}
-        etaMillis: {type: [integer, 'null'], description: 'Until it has ended at this rate; null while nobody can tell'}
+        slotsSkipped: {type: integer, description: Slots that are not migrated because they contain a big key}
+        keys: {type: integer, description: Keys migrated so far}
+        bytes: {type: integer, description: Size of the keys migrated so far}
+        keysTotal: {type: integer, description: 'Keys in all slots to migrate, estimated from the key counts of the nodes'}
+        keysPerSecond: {type: integer, description: Average over the last ten seconds}
+        bytesPerSecond: {type: integer, description: Average over the last ten seconds}
+        etaMillis: {type: [integer, 'null'], description: Estimated time to completion at the current rate; null if unknown}
     OperationNodes:
       type: array
-      description: Nodes that form a shard, that join one, or that leave; empty for the other kinds
+      description: The nodes that form a new shard, join a shard, or leave; empty for the other kinds of operation
       items:
         type: object
         required: [id, agent, host, port]
@@ -1232,16 +1234,16 @@ components:
           to: {type: string}
           count: {type: integer, minimum: 1}
           slots: {type: array, items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}}
-          keys: {type: [integer, 'null'], description: Keys in the slots now; null when no node said so within 6 s}
-          bytes: {type: [integer, 'null'], description: Memory that they take}
-          biggestKeyBytes: {type: [integer, 'null'], description: Memory of the largest of them}
+          keys: {type: [integer, 'null'], description: Current number of keys in the slots; null if no node reported it within 6 s}
+          bytes: {type: [integer, 'null'], description: Memory used by these keys}
+          biggestKeyBytes: {type: [integer, 'null'], description: Memory used by the largest key}
           bigKeySlots:
             type: array
             items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
-            description: Slots with a key above bigKeyBytes
+            description: Slots that contain a key larger than bigKeyBytes
           targetMemoryLeft:
             type: [integer, 'null']
-            description: Bytes that the target can take in before it evicts keys or refuses writes; null when it has no maxmemory
+            description: Bytes that the target can accept before it evicts keys or refuses writes; null if it has no maxmemory
     Plan:
       type: object
       required: [dryRun, kind, text, shard, slots, nodes, moves, problems]
@@ -1256,7 +1258,7 @@ components:
         moves: {$ref: '#/components/schemas/WeighedMoves'}
         problems:
           type: array
-          description: What the operation would stop at
+          description: Problems that would stop the operation
           items:
             type: object
             required: [code, shard, text]
@@ -1274,18 +1276,19 @@ components:
       additionalProperties: false
       properties:
         kind: {type: string, enum: [move, rebalance, add-shard, drain-shard, remove-shard, add-replica, remove-replica, forget-node]}
-        slots: {type: string, description: 'Slots and ranges, for kind move', example: '7,100-199'}
+        slots: {type: string, description: 'Slots and slot ranges, for the kind move', example: '7,100-199'}
         shard:
           type: string
           description: >-
-            Where slots go to; for drain-shard and remove-shard the one that gives them away; for add-replica the one that
-            gets a replica, by default that with the fewest
+            For move, the target shard. For drain-shard and remove-shard, the shard that gives up its slots. For
+            add-replica, the shard that gets the replica; the default is the shard with the fewest replicas.
         nodes:
           type: array
           items: {type: string}
           description: >-
-            Agents or node ids. add-shard, add-replica: spare nodes to use, by default any that were not removed before.
-            remove-replica: replicas. forget-node: replicas or spares whose agents are silent
+            Agent names or node IDs. For add-shard and add-replica, the spare nodes to use; the default is any spare
+            that was not removed earlier. For remove-replica, the replicas to remove. For forget-node, replicas or
+            spares whose agents have stopped sending heartbeats.
         placement: {type: string, enum: [balanced, ring, merged]}
         weights: {type: object, additionalProperties: {type: number}}
         keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000}
@@ -1298,29 +1301,29 @@ components:
       properties:
         slot: {type: integer, minimum: 0, maximum: 16383}
         shard: {type: string}
-        keys: {type: [integer, 'null'], format: int64, description: Null when no node of the shard said so in time}
+        keys: {type: [integer, 'null'], format: int64, description: Null if no node of the shard reported the count in time}
         bytes: {type: [integer, 'null'], format: int64}
         biggestKeyBytes: {type: [integer, 'null'], format: int64}
       example: {slot: 12182, shard: s3, keys: 7, bytes: 1240, biggestKeyBytes: 312}
     Load:
       type: [object, 'null']
-      description: What the node has to do, as its agent tells it every two seconds; null when it does not
+      description: The load of the node, which its agent reports every two seconds; null if there is no recent report
       properties:
         memoryBytes: {type: [integer, 'null'], format: int64}
-        memoryLimitBytes: {type: [integer, 'null'], format: int64, description: 0 for none}
-        clients: {type: [integer, 'null'], format: int64, description: Connections of clients}
+        memoryLimitBytes: {type: [integer, 'null'], format: int64, description: Memory limit; 0 if there is none}
+        clients: {type: [integer, 'null'], format: int64, description: Number of client connections}
         operationsPerSecond: {type: [integer, 'null'], format: int64}
         evictionsPerSecond: {type: [integer, 'null'], format: int64}
-        slowestAnswerMicros: {type: [integer, 'null'], format: int64, description: The longest that its agent waited for an answer}
+        slowestAnswerMicros: {type: [integer, 'null'], format: int64, description: The slowest response time of the node that its agent measured}
     Trends:
       type: object
       required: [fromMillis, stepMillis, figures]
       properties:
-        fromMillis: {type: integer, format: int64, description: When the first value begins, milliseconds since 1970}
+        fromMillis: {type: integer, format: int64, description: 'Start of the first step, in milliseconds since 1970'}
         stepMillis: {type: integer}
         figures:
           type: object
-          description: Oldest value first; null where nothing is known
+          description: One array per metric, oldest value first; null for unknown values
           required: [failovers, lagBytes, memoryBytes, keys, operationsPerSecond, clients, leaderDelayMillis]
           additionalProperties: {type: array, items: {type: [integer, 'null'], format: int64}}
     Coordinators:
@@ -1331,8 +1334,8 @@ components:
         required: [id, present, url]
         properties:
           id: {type: string}
-          present: {type: boolean, description: It is a member of the cluster now}
-          url: {type: [string, 'null'], description: 'Where its HTTP interface listens, when it says so'}
+          present: {type: boolean, description: Whether the coordinator is currently a member of the cluster}
+          url: {type: [string, 'null'], description: URL of the coordinator's HTTP interface; null if it has not announced one}
     Group:
       type: object
       required: [coordinators]
@@ -1344,8 +1347,8 @@ components:
             required: [id, address, votes, leads]
             properties:
               id: {type: string}
-              address: {type: string, description: 'host:port of its log'}
-              votes: {type: boolean, description: It is in the group; else it waits to be added}
+              address: {type: string, description: Raft address as host:port}
+              votes: {type: boolean, description: 'True if the coordinator is a voter, false if it is waiting to be added'}
               leads: {type: boolean}
       example: {coordinators: [{id: c1, address: '10.0.0.1:6701', votes: true, leads: true}]}
     Voter:
@@ -1354,22 +1357,22 @@ components:
       additionalProperties: false
       properties:
         id: {type: string}
-        address: {type: string, description: 'host:port of its log'}
+        address: {type: string, description: Raft address as host:port}
     GroupChanged:
       type: object
       required: [id, text]
       properties:
         id: {type: string}
         text: {type: string}
-      example: {id: c4, text: 'c4 votes now. The group has 5: c1, c2, c3, c4, c5.'}
+      example: {id: c4, text: 'c4 is now a voter. The group has 5 members: c1, c2, c3, c4, c5.'}
     Status:
       type: object
       required: [id, leader, clusterId, version, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
       properties:
-        access: {type: string, enum: [read, admin], description: What whoever asked may do here}
+        access: {type: string, enum: [read, admin], description: Access level of the caller}
         coordinators: {$ref: '#/components/schemas/Coordinators'}
-        id: {type: string, description: This coordinator}
-        leader: {type: [string, 'null'], description: The leading coordinator; null while there is none}
+        id: {type: string, description: ID of the responding coordinator}
+        leader: {type: [string, 'null'], description: ID of the leader; null while there is none}
         clusterId: {type: string}
         version: {$ref: '#/components/schemas/Version'}
         ready: {type: boolean}
@@ -1382,7 +1385,7 @@ components:
             type: object
             required: [shard, leftMillis, reason]
             properties:
-              shard: {type: [string, 'null'], description: No shard for all shards}
+              shard: {type: [string, 'null'], description: Null if the pause applies to all shards}
               leftMillis: {type: integer, format: int64, minimum: 0}
               reason: {type: string}
         warnings: {$ref: '#/components/schemas/Warnings'}
@@ -1392,54 +1395,54 @@ components:
       type: object
       additionalProperties: false
       properties:
-        to: {type: string, minLength: 1, description: Node id or agent name; without it the best replica is chosen}
+        to: {type: string, minLength: 1, description: 'Node ID or agent name of the replica. If omitted, the best replica is chosen'}
         timeoutMillis:
           type: integer
           minimum: 100
           maximum: 60000
           default: 2000
-          description: Switchover, how long writes may stay paused before everything is undone
-        dryRun: {type: boolean, default: false, description: Only say who would be promoted and what that costs}
+          description: For a switchover, how long writes may stay paused before the switchover is rolled back
+        dryRun: {type: boolean, default: false, description: Only report which replica would be promoted and the estimated data loss}
       example: {to: a2, timeoutMillis: 2000}
     Drain:
       type: object
       additionalProperties: false
       properties:
-        undo: {type: boolean, default: false, description: The node may be promoted again without a restart}
+        undo: {type: boolean, default: false, description: 'Undo the drain, so that the node may be promoted again without a restart'}
         timeoutMillis:
           type: integer
           minimum: 100
           maximum: 60000
           default: 2000
-          description: How long the writes of a primary may stay paused before everything is undone
-        dryRun: {type: boolean, default: false, description: Only say whether it can be done}
+          description: How long the writes of a primary may stay paused before the drain is rolled back
+        dryRun: {type: boolean, default: false, description: Only check whether the node can be drained}
       example: {undo: false, timeoutMillis: 2000}
     Reassign:
       type: object
       additionalProperties: false
       properties:
-        dryRun: {type: boolean, default: false, description: Only say who would get the slots}
+        dryRun: {type: boolean, default: false, description: Only report which shards would get the slots}
       example: {dryRun: true}
     Declaration:
       type: object
       additionalProperties: false
-      description: One user, setting or library of functions, with rules, a value or code, or to be removed
+      description: Names one user, setting or function library, and either gives its rules, value or code, or removes it
       properties:
         user: {type: string, minLength: 1, maxLength: 64}
-        rules: {type: string, maxLength: 8000, description: 'As ACL SETUSER takes them; passwords as # and their SHA-256. An omitted part (state, passwords, rights) stays as it is declared, or as the nodes have it. After reset nothing stays'}
-        keepPasswords: {type: boolean, default: false, description: Present passwords stay valid beside new ones}
+        rules: {type: string, maxLength: 8000, description: 'Rules as for ACL SETUSER, with each password written as # and its SHA-256. An omitted part (state, passwords or permissions) keeps its managed value, or else the value on the nodes. The rule reset discards all previous values'}
+        keepPasswords: {type: boolean, default: false, description: Keep the existing passwords valid in addition to the new ones}
         setting: {type: string, minLength: 1, maxLength: 64}
         value: {type: string}
-        function: {type: string, minLength: 1, maxLength: 64, description: Name of a library}
-        code: {type: string, maxLength: 32000, description: 'As FUNCTION LOAD takes it, with that name in its first line'}
+        function: {type: string, minLength: 1, maxLength: 64, description: Name of a function library}
+        code: {type: string, maxLength: 32000, description: 'Library code as for FUNCTION LOAD, with the same name in its first line'}
         remove: {type: boolean, default: false}
-        force: {type: boolean, default: false, description: Declare a setting even if nodes would evict keys or refuse writes}
+        force: {type: boolean, default: false, description: Apply a setting even if nodes would evict keys or refuse writes}
       example: {setting: maxclients, value: '20000'}
     Declared:
       type: object
       required: [revision, users, settings, functions]
       properties:
-        revision: {type: integer, format: int64, minimum: 0, description: Grows by one with every change}
+        revision: {type: integer, format: int64, minimum: 0, description: Increases by one with every change}
         users:
           type: array
           items:
@@ -1470,7 +1473,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        shard: {type: string, minLength: 1, description: Shard id; without it all shards}
+        shard: {type: string, minLength: 1, description: 'Shard ID. If omitted, the pause applies to all shards'}
         forMillis: {type: integer, minimum: 1000, maximum: 86400000, default: 600000}
         reason: {type: string, minLength: 1, maxLength: 200}
       example: {forMillis: 600000, reason: new kernel}
@@ -1478,20 +1481,20 @@ components:
       type: object
       additionalProperties: false
       properties:
-        shard: {type: string, minLength: 1, description: Shard id; without it the pause of all shards}
+        shard: {type: string, minLength: 1, description: 'Shard ID. If omitted, the cluster-wide pause is ended'}
       example: {shard: s1}
     Upkept:
       type: object
       required: [shard, node, leftMillis, text]
       properties:
-        shard: {type: [string, 'null'], description: No shard for all shards and for a node without one}
-        node: {type: [string, 'null'], pattern: '^[0-9a-f]{40}$', description: The drained node}
-        leftMillis: {type: integer, format: int64, minimum: 0, description: What is left of a pause}
+        shard: {type: [string, 'null'], description: 'Null if the result concerns all shards, or a node that is in no shard'}
+        node: {type: [string, 'null'], pattern: '^[0-9a-f]{40}$', description: ID of the drained node}
+        leftMillis: {type: integer, format: int64, minimum: 0, description: Remaining time of a pause}
         text: {type: string}
       example: {shard: null, node: null, leftMillis: 600000, text: Automatic failovers and repairs of all shards are paused.}
     Warnings:
       type: array
-      description: What hurts nobody yet, and would after the next change of a primary or of slots
+      description: Problems that cause no harm yet, but would after the next change of a primary or of slot ownership
       items:
         type: object
         required: [code, text]
@@ -1506,7 +1509,7 @@ components:
         primary: {$ref: '#/components/schemas/NodeRef'}
         tookMillis: {type: number, minimum: 0}
         blockedMillis: {type: number, minimum: 0, description: How long writes were paused; 0 for a failover}
-        loss: {type: string, description: 'What it costs, in a sentence'}
+        loss: {type: string, description: 'The data loss, described in one sentence'}
         warnings: {$ref: '#/components/schemas/Warnings'}
       example:
         version: 43
@@ -1521,12 +1524,12 @@ components:
         dryRun: {type: boolean, enum: [true]}
         version: {$ref: '#/components/schemas/Version'}
         primary: {$ref: '#/components/schemas/NodeRef'}
-        loss: {type: string, description: 'What it would cost, in a sentence'}
+        loss: {type: string, description: 'The estimated data loss, described in one sentence'}
       example:
         dryRun: true
         version: 42
         primary: {id: 07c37dfeb235213a872192d90877d0cd55635b91, host: 10.0.0.2, port: 6379, zone: b}
-        loss: Nothing is lost that the leader had heard of.
+        loss: The replica had all writes up to the primary's last heartbeat.
     Placement:
       type: object
       required: [version, losses]
@@ -1540,7 +1543,7 @@ components:
             properties:
               domain: {type: string, enum: [zone, host]}
               name: {type: string}
-              survived: {type: boolean, description: Every shard goes on}
+              survived: {type: boolean, description: Whether every shard would keep serving}
               shards:
                 type: array
                 items:
@@ -1549,8 +1552,8 @@ components:
                   properties:
                     shard: {type: string}
                     effect: {type: string, enum: [untouched, loses-replicas, fails-over, lost]}
-                    left: {type: array, items: {type: string}, description: 'Nodes that are left, host:port'}
-                    down: {type: array, items: {type: string}, description: Nodes elsewhere that are down or out of sync already}
+                    left: {type: array, items: {type: string}, description: 'The nodes that would remain, as host:port'}
+                    down: {type: array, items: {type: string}, description: Nodes outside this zone or host that are already down or out of sync}
       example:
         version: 41
         losses:
@@ -1562,14 +1565,14 @@ components:
       type: object
       additionalProperties: false
       properties:
-        dryRun: {type: boolean, default: false, description: Only tell what would be done}
+        dryRun: {type: boolean, default: false, description: Only report what would be done}
     CustodyTold:
       type: object
       required: [wish, dryRun, text]
       properties:
         wish: {type: string, enum: [observe, adopt, release]}
         dryRun: {type: boolean}
-        text: {type: string, description: 'What is done, shard by shard or node by node'}
+        text: {type: string, description: 'The actions taken, listed by shard or by node'}
       example:
         wish: adopt
         dryRun: true
@@ -1578,8 +1581,8 @@ components:
       type: object
       required: [cluster, version, backup]
       properties:
-        cluster: {type: string, description: 'Id of the cluster'}
-        version: {type: integer, format: int64, description: 'Version of the slot map in it'}
+        cluster: {type: string, description: ID of the cluster}
+        version: {type: integer, format: int64, description: Version of the slot map in the backup}
         backup: {type: string, contentEncoding: base64}
       example: {cluster: 0d6cf0b1, version: 41, backup: U0xPVFNOQVA=}
     Drill:
@@ -1588,15 +1591,15 @@ components:
       additionalProperties: false
       properties:
         fault: {$ref: '#/components/schemas/Fault'}
-        node: {type: string, description: 'Node id or agent name; for crash, hang and kill-agent'}
-        shard: {type: string, description: For switchover}
+        node: {type: string, description: 'Node ID or agent name, for the faults crash, hang and kill-agent'}
+        shard: {type: string, description: 'Shard ID, for the fault switchover'}
         forMillis:
           type: integer
           minimum: 100
           maximum: 60000
           default: 5000
-          description: How long a node hangs; the agent ends it whoever dies meanwhile
-        dryRun: {type: boolean, default: false, description: Only find out whether it would be done}
+          description: How long the node hangs. The agent ends the hang even if other processes die in the meantime
+        dryRun: {type: boolean, default: false, description: Only check whether the drill would be accepted}
     DrillBegun:
       type: object
       required: [fault, text, dryRun]
@@ -1606,7 +1609,7 @@ components:
         dryRun: {type: boolean}
       example:
         fault: crash
-        text: 'A drill was asked for: the process of node a1, the primary 10.0.0.1:6379 of shard s1, is killed.'
+        text: 'A drill was requested: the process of node a1, the primary 10.0.0.1:6379 of shard s1, is killed.'
         dryRun: false
     Fault:
       type: string
@@ -1626,7 +1629,7 @@ components:
       example: {status: ready, text: All shards serve.}
     Problem:
       type: object
-      description: RFC 9457
+      description: A problem document as defined in RFC 9457
       required: [type, title, status, detail, code, instance]
       properties:
         type: {type: string, format: uri}
@@ -1637,7 +1640,7 @@ components:
         instance: {type: string, format: uri-reference}
     Code:
       type: string
-      description: Stable
+      description: Stable error code
       enum:
         - INVALID_PARAMETER
         - INVALID_REQUEST
