@@ -21,23 +21,23 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The latest {@link Heartbeat} of each agent. It outlives leaderships, as the failure detector does. */
+/** Stores the latest {@link Heartbeat} of each agent. Like the failure detector, this state survives leader changes. */
 public final class AgentNews {
     private final FailureDetector detector;
     private final Map<String, Latest> latest = new HashMap<>();
     private long obeyed;
 
-    /** Empty when a condition has changed since they were compared. */
+    /** The cached result of {@link #areBelongingsAlike}; empty after a node condition has changed. */
     private Optional<Boolean> alike = Optional.empty();
 
-    /** Empty when a condition has changed since the processes were checked. */
+    /** The cached result of {@link #areProcessesAlikeAndGuarded}; empty after a node condition has changed. */
     private Optional<Boolean> alikeAndGuarded = Optional.empty();
 
     /**
-     * An agent's entry.
+     * The latest state of one agent.
      *
-     * @param data kept across a restart of the agent, until the new process has read it
-     * @param dataNanos when the data section last changed; the uptime in it changes every second
+     * @param data the latest data report; kept across an agent restart, until the new agent process sends one
+     * @param dataNanos when the data report last changed; it changes every second because it contains the uptime
      */
     private record Latest(Heartbeat heartbeat, Optional<DataReport> data, long dataNanos) {}
 
@@ -45,7 +45,10 @@ public final class AgentNews {
         this.detector = detector;
     }
 
-    /** Stores a heartbeat that the failure detector has seen. Returns false if it is outdated, or another process holds the agent's name. */
+    /**
+     * Stores a heartbeat that the failure detector has already processed. Returns false if the heartbeat is outdated,
+     * or if another agent process holds the agent's name.
+     */
     public boolean accept(Heartbeat heartbeat, Moment now) {
         obeyed = Math.max(obeyed, heartbeat.note().map(AgentNote::obeyed).orElse(0L));
         AgentReport report = heartbeat.report();
@@ -70,20 +73,23 @@ public final class AgentNews {
         return true;
     }
 
-    /** The latest heartbeat of that agent process. */
+    /** Returns the latest heartbeat of the given agent process. */
     public Optional<Heartbeat> latest(AgentIdentity agent) {
         return Optional.ofNullable(latest.get(agent.name()))
                 .map(Latest::heartbeat)
                 .filter(heartbeat -> heartbeat.report().identity().instance().equals(agent.instance()));
     }
 
-    /** Whether a new reading of the node's data has arrived at that time or later. */
+    /** Returns whether a new data report for the node has arrived at or after the given time. */
     public boolean hasDataSince(Node node, long nanos) {
         Latest last = latest.get(node.agent());
         return last != null && last.data.isPresent() && last.dataNanos - nanos >= 0;
     }
 
-    /** Whether the node's last known process has the capability. Its version decides if no heartbeat has listed the capabilities of that process. */
+    /**
+     * Returns whether the node's last known process has the capability. Falls back to the server version if no
+     * heartbeat has listed the capabilities of that process.
+     */
     public boolean has(Node node, Capability capability) {
         Optional<AgentReport> report = detector.session(node.agent()).map(AgentSession::report);
         return report.flatMap(AgentReport::view)
@@ -106,7 +112,10 @@ public final class AgentNews {
         alikeAndGuarded = Optional.empty();
     }
 
-    /** Whether all agents that ever told of them have named the same users and functions last, and no declaration that was refused. */
+    /**
+     * Returns whether all nodes have the same ACL users and function libraries, and no node has rejected a managed
+     * user, setting or function. Agents that have not reported this information are ignored.
+     */
     public boolean areBelongingsAlike() {
         if (alike.isEmpty()) {
             alike = Optional.of(areAlike(NodeCondition::users)
@@ -117,7 +126,7 @@ public final class AgentNews {
         return alike.get();
     }
 
-    /** Whether all agents have reported the same server release, and none a missing boot guard. */
+    /** Returns whether all agents report the same server release, and no agent reports a missing boot guard. */
     public boolean areProcessesAlikeAndGuarded() {
         if (alikeAndGuarded.isEmpty()) {
             long releases = conditions()
@@ -130,7 +139,7 @@ public final class AgentNews {
         return alikeAndGuarded.get();
     }
 
-    /** Whether the latest condition of any agent names an unfinished import. */
+    /** Returns whether any agent reports an unfinished import. */
     public boolean isImportReported() {
         return conditions().anyMatch(condition -> condition.unfinishedImport().isPresent());
     }
@@ -139,7 +148,7 @@ public final class AgentNews {
         return conditions().map(kind).flatMap(Optional::stream).distinct().count() <= 1;
     }
 
-    /** The highest rank of a term that any agent has obeyed, as far as it was told. */
+    /** Returns the highest leader fencing token that any agent reports having accepted. */
     long obeyed() {
         return obeyed;
     }
@@ -149,7 +158,7 @@ public final class AgentNews {
         conditionsChanged();
     }
 
-    /** What is known of the data that a node has now. */
+    /** Returns the data report that matches the node's current process and replication ID, if there is one. */
     Optional<DataReport> dataOf(Node node, Optional<AgentSession> session) {
         return session.flatMap(s -> s.report().view())
                 .flatMap(view -> dataOf(node.agent()).filter(data -> data.isAbout(view)));
@@ -159,7 +168,7 @@ public final class AgentNews {
         return Optional.ofNullable(latest.get(agent)).flatMap(Latest::data);
     }
 
-    /** Whether the agent has yet to read the data of its node's new process or history. */
+    /** Returns whether the stored data report is outdated because the node has a new process or replication ID. */
     public boolean isDataAwaited(AgentSession session) {
         return dataOf(session.report().identity().name())
                 .filter(data -> session.report().view().filter(data::isAbout).isEmpty())
@@ -176,7 +185,7 @@ public final class AgentNews {
                 .flatMap(Heartbeat::note);
     }
 
-    /** Why an agent has killed the process that it last saw. */
+    /** Returns why the agent killed the node's last known process, or {@link KillReason#NONE} if it did not. */
     KillReason killed(Node node, Optional<AgentSession> session) {
         return session.flatMap(s -> s.report().view())
                 .flatMap(view -> noteOf(node).filter(note -> note.killedRun().equals(view.runId())))

@@ -11,28 +11,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Since when replicas receive nothing although their primaries are up. What a primary wrote meanwhile is on it alone, also after its end:
- * so this is remembered until the replica is linked again. Soft state of one leadership.
+ * Tracks how long each replica has been disconnected from a primary that is up. Writes from that time exist only on the
+ * primary, even after the primary fails. An entry is therefore kept until the replica reconnects.
+ *
+ * <p>This is in-memory state of one leadership.
  */
 final class BrokenLinks {
-    /** A primary whose process was ended by a fault is mostly started again by then, with all that such a replica lacks. */
+    /** A crashed primary is usually restarted within this time, and then has all writes that the replica missed. */
     private static final long PRIMARY_MAY_RETURN_MILLIS = 5000;
 
     private final Map<NodeId, Break> breaks = new HashMap<>();
 
     /**
-     * A link that is down.
+     * A replication link that is down.
      *
-     * @param sinceNanos when that was first seen
-     * @param untilNanos when the primary was last seen up meanwhile
+     * @param sinceNanos when the link was first seen down
+     * @param untilNanos when the primary was last seen up while the link was down
      */
     private record Break(long sinceNanos, long untilNanos) {}
 
-    /** Takes note of what is known of a shard now. */
+    /** Updates the entries of a shard's replicas. */
     void note(ShardView view, Moment now) {
         Optional<NodeView> primary =
                 view.primary().isUpAs(NodeRole.PRIMARY) ? view.primary().view() : Optional.empty();
-        // One that holds copies back is about to be told whom it may feed.
+        // A primary that blocks full syncs is about to be allowed to serve them, so its links do not count as broken.
         boolean feeds = primary.filter(state -> !state.syncHeld()).isPresent();
         for (NodeSight replica : view.replicas()) {
             if (replica.follows(view.primary().id()) || !replica.isUpAs(NodeRole.REPLICA)) {
@@ -43,7 +45,10 @@ final class BrokenLinks {
         }
     }
 
-    /** The first copy of a new replica is none: it has never been linked, and is not up to date by right. */
+    /**
+     * Returns the replica's updated entry, or null for a new replica. The first full sync is not an outage, because the
+     * replica has never been connected.
+     */
     private static Break noted(NodeSight replica, Break known, Moment now) {
         boolean hadData = replica.view().filter(NodeView::synced).isPresent()
                 || replica.data().filter(data -> !data.linkTrouble().isEmpty()).isPresent();
@@ -52,13 +57,13 @@ final class BrokenLinks {
                 : new Break(known == null ? now.nanos() : known.sinceNanos, now.nanos());
     }
 
-    /** How long a replica has received nothing although its primary was up. */
+    /** Returns how long the replica has been disconnected while its primary was up, in milliseconds. */
     long millis(NodeId replica) {
         Break known = breaks.get(replica);
         return known == null ? 0 : (known.untilNanos - known.sinceNanos) / 1_000_000;
     }
 
-    /** Whether a primary that is gone may still come back with what this replica lacks. */
+    /** Returns whether a failed primary may still come back with the writes that the replica missed. */
     boolean isWorthWaiting(NodeId replica, Moment now) {
         Break known = breaks.get(replica);
         return known != null && now.millisSince(known.untilNanos) < PRIMARY_MAY_RETURN_MILLIS;

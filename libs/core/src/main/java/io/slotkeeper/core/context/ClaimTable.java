@@ -19,47 +19,59 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The slot claims of all nodes, compared with the log. Redis settles conflicting claims by config epoch and the loser deletes its keys, so a primary
- * needs a higher epoch in these cases:
+ * Compares the slot claims of all nodes with the Raft log. Redis resolves conflicting claims by config epoch, and the
+ * losing node deletes its keys. A primary therefore needs a higher config epoch in these cases:
  *
  * <pre>
- * another claim                                            its epoch        risk
- * a former primary claims slots of the shard               same or higher   it wins as soon as the two meet
- * it has withdrawn that claim in the last 5 s              same or higher   other nodes keep the claim, and correct the primary with it
- * a node that does not serve claims another shard's slots  same             on its return one of the two takes the next epoch
- * such a node claims slots that migrate to this shard      same or higher   it takes them from their new owner
- * a primary has forgotten this one                         same or higher   see {@link ForgottenOwners}
+ * situation                                   other epoch     risk
+ * a former primary claims the shard's slots   same or higher  it wins as soon as the two nodes meet
+ * it withdrew that claim in the last 5 s      same or higher  other nodes still hold the claim, and send
+ *                                                             it to the primary in an UPDATE message
+ * a non-serving node claims the slots of      same            when it returns, one of the two nodes
+ * another shard                                               takes the next epoch
+ * a non-serving node claims slots that are    same or higher  it takes the slots from their new owner
+ * migrating to this shard
+ * another primary has forgotten this primary  same or higher  see {@link ForgottenOwners}
  * </pre>
  *
- * <p>Two serving primaries with the same epoch resolve that themselves.
+ * <p>Two serving primaries with the same config epoch resolve the collision themselves.
  *
- * <p>The {@link SlotClaim}s of the shard in question are computed on demand from its view of this step. Those of other shards are read from an index
- * that {@link #update} maintains, so a step does not scan the cluster for every node. Soft state of one leader.
+ * <p>The {@link SlotClaim}s of the queried shard are computed on demand from its current view. The claims of other
+ * shards come from an index that {@link #update} maintains, so that a step of the control loop does not scan the whole
+ * cluster for every node. This is in-memory state of one leadership.
  */
 public final class ClaimTable {
-    /** A node does not announce that it has given up slots. After this time it follows its successor, and all nodes know that. */
+    /**
+     * How long other nodes may still hold a withdrawn claim. A node does not announce that it has given up slots. After
+     * this time it replicates from its successor, and all nodes know that.
+     */
     private static final long LINGER_MILLIS = 5000;
 
-    /** How a migration affects the claim of a node of the source shard. */
+    /** How a slot migration affects the claim of a node in the source shard. */
     public enum MigrationState {
         NONE,
-        /** The log has given slots that the node claims to another shard. The node redirects clients to the migrated keys. */
+        /**
+         * The Raft log has assigned claimed slots to another shard. The node redirects clients to the migrated keys.
+         */
         HANDED_OVER,
-        /** The log has given slots away after a bulk transfer, or may do so at any moment. A write that the node accepts would be lost. */
+        /**
+         * The Raft log has reassigned slots after a bulk copy, or may do so at any moment. Any write that the node
+         * accepts would be lost.
+         */
         SWITCHING
     }
 
-    /** The last claim of a former primary, which other nodes may still believe. */
+    /** The last claim of a former primary, which other nodes may still hold. */
     private record Lingering(long configEpoch, long lastSeenNanos) {}
 
     private final ClusterModel model;
     private final ForgottenOwners forgotten = new ForgottenOwners();
     private final Map<NodeId, Lingering> lingering = new HashMap<>();
 
-    /** By shard, the config epoch of its primary, if that is up. */
+    /** The config epoch of each primary that is up, by shard ID. */
     private final Map<String, Long> servingEpochs = new HashMap<>();
 
-    /** By shard, all other claims. A healthy shard has no entry. */
+    /** The claims of non-serving nodes, by shard ID. A healthy shard has no entry. */
     private final Map<String, List<SlotClaim>> idleClaims = new HashMap<>();
 
     private final Set<String> contested = new TreeSet<>();
@@ -68,12 +80,12 @@ public final class ClaimTable {
         this.model = model;
     }
 
-    /** The config epoch in the node's last heartbeat; 0 if there is none. */
+    /** Returns the config epoch in the node's last report, or 0 if there is no report. */
     public static long epochOf(NodeSight node) {
         return node.view().map(NodeView::configEpoch).orElse(0L);
     }
 
-    /** Replaces the rows of a shard. */
+    /** Replaces the indexed claims of a shard. */
     public void update(ShardView view) {
         String shard = view.shard().id();
         forgotten.note(view, model.state().map().nodeCount(), model.now());
@@ -120,7 +132,7 @@ public final class ClaimTable {
                     lingering.put(
                             node.id(), new Lingering(epochOf(node), model.now().nanos()));
                 } else {
-                    // Other nodes apply an epoch that it takes later to the slots that it had.
+                    // Other nodes apply any later config epoch of this node to the slots that it used to claim.
                     lingering.computeIfPresent(node.id(), (id, old) -> new Lingering(epochOf(node), old.lastSeenNanos));
                 }
             }
@@ -136,12 +148,15 @@ public final class ClaimTable {
         return forgotten.contains(primary);
     }
 
-    /** The shards whose primary needed a higher epoch at their last update; almost always none. */
+    /** Returns the shards whose primary needed a higher config epoch at their last update. Almost always empty. */
     public Set<String> contested() {
         return contested;
     }
 
-    /** The epoch that the shard's primary has to exceed; empty if there is none, or if the primary is not up. */
+    /**
+     * Returns the config epoch that the shard's primary must exceed. Empty if there is none, or if the primary is not
+     * up.
+     */
     public OptionalLong epochToPass(ShardView view) {
         return epochToPass(view, idleClaimsOf(view));
     }
@@ -200,7 +215,10 @@ public final class ClaimTable {
                 && claim.configEpoch >= epochOf(view.primary());
     }
 
-    /** Whether the shard's primary could lose its slots if it met the node. That is assumed of a lost replica that has sent no heartbeat. */
+    /**
+     * Returns whether the shard's primary could lose its slots if it met the given node. This is assumed for a replica
+     * whose agent is lost and has never reported the node's state.
+     */
     public boolean isDangerous(ShardView view, NodeId node) {
         return view.anyReplica(replica -> replica.id().equals(node) && mayWin(view, replica))
                 || canWinByLingering(view, node);
@@ -214,7 +232,7 @@ public final class ClaimTable {
                         .isPresent();
     }
 
-    /** Whether a node of the shard claims slots with the same epoch as another node of any shard. */
+    /** Returns whether the node claims slots with the same config epoch as another node of any shard. */
     public boolean sharesEpoch(ShardView view, NodeSight node) {
         if (SlotClaim.of(view, node).isEmpty()) {
             return false;
@@ -236,7 +254,7 @@ public final class ClaimTable {
                 .anyMatch(claim -> claim.configEpoch() == epoch);
     }
 
-    /** The migration state of a node of the shard that claims these slots. */
+    /** Returns the migration state of a node of the shard that claims the given slots. */
     public MigrationState migrationState(Shard shard, SlotSet claimed) {
         MigrationState state = MigrationState.NONE;
         for (MoveWindow batch : migrations().toList()) {
@@ -257,8 +275,9 @@ public final class ClaimTable {
     }
 
     /**
-     * The claimed slots that belong to another shard, both in the slot map and according to that shard's primary. The claimant has found their keys
-     * in its RDB, or has inherited the claim from a former primary that did.
+     * Returns the claimed slots that belong to another shard, both in the slot map and according to that shard's
+     * primary. The claimant found keys of these slots in its RDB, or inherited the claim from a former primary that
+     * did.
      *
      * @param owners selects the primaries whose slots count
      */
@@ -276,7 +295,10 @@ public final class ClaimTable {
         return owned.intersect(claimed).minus(shard.slots());
     }
 
-    /** Whether a node of the shard may take a higher epoch. It must not win slots of another shard, whose primary would delete their keys. */
+    /**
+     * Returns whether a node of the shard may take a higher config epoch. The node must not win slots of another shard,
+     * because the primary of that shard would delete their keys.
+     */
     public boolean mayRaiseEpoch(Shard shard, SlotSet claimed) {
         return migrationState(shard, claimed) == MigrationState.NONE
                 && foreignSlots(shard, claimed, owner -> true).isEmpty();

@@ -28,11 +28,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What this coordinator knows of the cluster at this moment: the replicated state, the reports of all agents, and what it and other nodes
- * have seen of them. The control loop feeds it. Ends with its {@link LoopContext}.
+ * Everything that this coordinator currently knows about the cluster: the replicated state, the heartbeats of all
+ * agents, and the results of probes. The control loop updates the model. An instance lives as long as its
+ * {@link LoopContext}.
  */
 public abstract sealed class ClusterModel permits LoopContext {
-    /** An agent that has not reported its node's data so long after the process was first seen cannot read it. */
+    /**
+     * The time within which an agent sends a data report for a new node process. An agent that has sent none by then
+     * cannot read the node's data.
+     */
     public static final long DATA_IS_TOLD_WITHIN_MILLIS = 3000;
 
     private final ControlOptions options;
@@ -45,11 +49,14 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final BrokenLinks links = new BrokenLinks();
     private final Sightings sightings = new Sightings();
     private final UnreportedRestarts restarts = new UnreportedRestarts();
-    /** By shard, for one step, and as long as nothing changes in it: all parts of the loop look at the same shard. */
+    /**
+     * Caches the view of each shard, so that all components see the same view. Cleared at the start of each step and
+     * when its inputs change.
+     */
     private final Map<String, ShardView> views = new HashMap<>();
-    /** Nodes of other clusters, by agent. */
+    /** The nodes that belong to other clusters, by agent name. */
     private final Map<String, NodeId> foreigners = new HashMap<>();
-    /** By shard, see {@link #standstill}. */
+    /** The reasons that {@link #standstill} returns, by shard ID. */
     private final Map<String, String> standstills = new HashMap<>();
 
     private final boolean leader;
@@ -69,7 +76,9 @@ public abstract sealed class ClusterModel permits LoopContext {
         this.now = new Moment(0, 0);
     }
 
-    /** What every coordinator knows goes on, whoever leads: the log, the reports of agents, the time. */
+    /**
+     * Creates the model for a new role. The replicated state, the agents' heartbeats and the current time carry over.
+     */
     ClusterModel(ClusterModel former, boolean leader, long term) {
         this.options = former.options;
         this.detector = former.detector;
@@ -90,7 +99,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         return detector;
     }
 
-    /** What agents have told beside their reports. */
+    /** Returns the latest heartbeats, which hold the sections that agents send in addition to the node report. */
     public AgentNews news() {
         return news;
     }
@@ -99,7 +108,9 @@ public abstract sealed class ClusterModel permits LoopContext {
         return claims;
     }
 
-    /** Whether writes of a shard are paused for a change of owner, or are about to be. */
+    /**
+     * Returns whether writes to the shard are paused for the cutover of a slot migration, or are about to be paused.
+     */
     public abstract boolean isHandingOver(String shard);
 
     public ConfigEpochs configEpochs() {
@@ -110,22 +121,25 @@ public abstract sealed class ClusterModel permits LoopContext {
         return bans;
     }
 
-    /** Finds the primaries that the others have forgotten, see {@link ForgottenOwners}. */
+    /** Finds the primaries that other primaries have forgotten; see {@link ForgottenOwners}. */
     public void findForgottenOwners() {
         claims.findForgottenOwners();
     }
 
-    /** Whether the other nodes keep forgetting it, see {@link ForgetBlacklist}. */
+    /**
+     * Returns whether the other nodes keep forgetting the node after a {@code CLUSTER FORGET}; see
+     * {@link ForgetBlacklist}.
+     */
     public boolean isBanned(Node node) {
         return bans.isBanned(node.id(), now) || claims.isForgotten(node.id());
     }
 
-    /** The replicated state that this coordinator last heard of. */
+    /** Returns the latest replicated state that this coordinator has applied. */
     public ClusterState state() {
         return state;
     }
 
-    /** The moment of the step under way. */
+    /** Returns the time of the current step. */
     public Moment now() {
         return now;
     }
@@ -134,7 +148,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         return leader;
     }
 
-    /** For how long this coordinator has led, or followed. */
+    /** Returns how long this coordinator has been in its current role, leader or follower, in milliseconds. */
     public long ledMillis() {
         return now.millisSince(leaderSinceNanos);
     }
@@ -143,31 +157,31 @@ public abstract sealed class ClusterModel permits LoopContext {
         return term;
     }
 
-    /** The term as agents compare it. */
+    /** Returns the fencing token of the current term, which agents use to reject commands from stale leaders. */
     public long rank() {
         return Rank.of(state.era(), term);
     }
 
     /**
-     * Whether agents have obeyed another group of coordinators, or a later leader, and refuse the orders of this one. A follower may
-     * not have heard of the newest term yet.
+     * Returns whether agents reject this coordinator's commands because they have accepted a later leader or another
+     * coordinator group. A follower may not know the newest term yet, so it compares only the coordinator generation.
      */
     public boolean isOutranked() {
         long known = leader ? rank() : Rank.of(state.era() + 1, 0) - 1;
         return news.obeyed() > known;
     }
 
-    /** An era whose terms outrank all that agents have seen. */
+    /** Returns a coordinator generation whose fencing tokens are higher than any that agents have seen. */
     long nextEra() {
         return Math.max(now.epochMillis() / 1000, Rank.era(news.obeyed()) + 1);
     }
 
-    /** What a leader said its term is. */
+    /** Records the term that the leader has announced in the Raft log. */
     public void heardOfTerm(long leaders) {
         term = leaders;
     }
 
-    /** Another step begins. */
+    /** Starts a new step of the control loop. */
     public void begin(Moment moment) {
         now = moment;
         views.clear();
@@ -186,19 +200,19 @@ public abstract sealed class ClusterModel permits LoopContext {
         detector.forget(agent);
     }
 
-    /** This coordinator has looked who is at a node's address. */
+    /** Records the result of this coordinator's own probe of a node's address. */
     public void probed(NodeId node, Presence found, String runId) {
         sightings.probed(node, found, now);
         restarts.onProbe(node, found, runId, now);
         views.clear();
     }
 
-    /** Whether a node has restarted since its agent's last heartbeat, as far as probes show. */
+    /** Returns whether the node has restarted since its agent's last heartbeat, as far as probes show. */
     public Continuity continuity(Node node) {
         return sessionOf(node).map(last -> restarts.since(last, node.id())).orElse(Continuity.UNKNOWN);
     }
 
-    /** The agent of one node has looked who is at the address of another. */
+    /** Records the result of a probe that the agent of one node has sent to the address of another node. */
     public void looked(NodeId from, NodeId to, Presence found) {
         Optional<NodeView> view = Optional.ofNullable(state.nodes().get(from))
                 .flatMap(node -> sight(node).view());
@@ -206,17 +220,17 @@ public abstract sealed class ClusterModel permits LoopContext {
         views.clear();
     }
 
-    /** Takes note of replicas that receive nothing. */
+    /** Updates how long the shard's replicas have been disconnected from their primary. */
     public void watchLinks(Shard shard) {
         links.note(view(shard), now);
     }
 
-    /** The node beside an agent belongs to another cluster. Returns whether that is new. */
+    /** Records that an agent's node belongs to another cluster. Returns whether this was not known before. */
     public boolean foreign(String agent, NodeId node) {
         return !node.equals(foreigners.put(agent, node));
     }
 
-    /** Whether the node that an agent reports belongs to another cluster. */
+    /** Returns whether the reported node belongs to another cluster. */
     public boolean isForeign(AgentReport report) {
         return report.view()
                 .filter(view -> view.knownNodes() > 1
@@ -224,7 +238,7 @@ public abstract sealed class ClusterModel permits LoopContext {
                 .isPresent();
     }
 
-    /** Why a shard that needs another primary gets none; empty when that is not so. */
+    /** Records why a shard that needs a failover is not failed over. An empty reason clears the entry. */
     void standsStill(String shard, String why) {
         if (why.isEmpty()) {
             standstills.remove(shard);
@@ -233,32 +247,35 @@ public abstract sealed class ClusterModel permits LoopContext {
         }
     }
 
-    /** Why the leader, if this is it, does not replace a shard's primary although something calls for it. */
+    /** Returns why the shard is not failed over although a finding calls for it. Always empty on a follower. */
     public Optional<String> standstill(String shard) {
         return Optional.ofNullable(standstills.get(shard));
     }
 
-    /** The session of the agent beside a node, if its newest report is about that node. */
+    /** Returns the session of the node's agent, unless the agent's latest report is about a different node. */
     public Optional<AgentSession> sessionOf(Node node) {
         Optional<AgentSession> session = detector.session(node.agent());
         return session.isPresent() && isAboutAnother(session.get().report(), node) ? Optional.empty() : session;
     }
 
-    /** That nothing listens at another address is no news of the node. What runs there and has not said who it is may be the node, which has moved. */
+    /**
+     * Returns whether the report describes a different node. A closed port at a different address proves nothing about
+     * this node. An unidentified process at that address may be this node after an address change.
+     */
     private static boolean isAboutAnother(AgentReport report, Node node) {
         return report.view().isPresent()
                 ? !report.view().get().id().equals(node.id())
                 : report.process() == ProcessState.GONE && !report.identity().isAtAddressOf(node);
     }
 
-    /** The session of a node's agent that says that another node answers at the node's address. */
+    /** Returns the session of the node's agent if that agent reports a different node at this node's address. */
     private Optional<AgentSession> supplanting(Node node) {
         return detector.session(node.agent())
                 .filter(session -> session.report().process() == ProcessState.UP)
                 .filter(session -> session.report().identity().isAtAddressOf(node));
     }
 
-    /** All that is known of a node at this moment. */
+    /** Returns everything that is currently known about a node. */
     public NodeSight sight(Node node) {
         return sight(node, Optional.empty());
     }
@@ -285,12 +302,18 @@ public abstract sealed class ClusterModel permits LoopContext {
                 abandoned);
     }
 
-    /** A data report may be lost, as in a partition. An agent that has sent one before will send the next within a second. */
+    /**
+     * Returns whether a data report is still expected. A report can be lost, for example in a network partition, but an
+     * agent that has sent one before sends the next within a second.
+     */
     private boolean isDataAwaited(AgentSession session) {
         return now.millisSince(session.processSinceNanos()) < DATA_IS_TOLD_WITHIN_MILLIS || news.isDataAwaited(session);
     }
 
-    /** A primary may not have noted yet that it has outlived a successor. */
+    /**
+     * Completes a primary's data report from the Raft log. The primary's replication history may not show yet that the
+     * primary kept serving after an aborted election.
+     */
     private DataReport asInTheLog(Node node, DataReport data) {
         long outlived = state.map()
                 .shardOf(node.id())
@@ -300,7 +323,7 @@ public abstract sealed class ClusterModel permits LoopContext {
         return outlived == 0 ? data : data.outliving(outlived);
     }
 
-    /** All that is known of a shard at this moment. */
+    /** Returns everything that is currently known about a shard. */
     public ShardView view(Shard shard) {
         ShardView known = views.get(shard.id());
         if (known == null || !known.shard().equals(shard)) {
@@ -324,8 +347,9 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     /**
-     * Whether a node owns every slot of a shard but for those that the primary of another one says it has: somebody moved them by other
-     * means, and the map follows once that has settled. What operations move is for the log alone to say.
+     * Returns whether a node owns all slots of a shard, except slots that the primary of another shard claims. Such
+     * slots were migrated outside Slotkeeper, and the slot map follows once their ownership is stable. The exception
+     * does not apply to slots that an operation is migrating: only the Raft log decides their owner.
      */
     public boolean ownsSlotsOf(Shard shard, NodeView node) {
         if (node.slots().containsAll(shard.slots())) {
@@ -342,7 +366,10 @@ public abstract sealed class ClusterModel permits LoopContext {
         return !due.isEmpty() && node.slots().containsAll(due);
     }
 
-    /** Replicas that lack what their primary has written for a while, as long as that one may come back. */
+    /**
+     * Returns the replicas that have missed their primary's writes for several seconds, as long as that primary may
+     * still come back.
+     */
     public Map<NodeId, Exclusion> cutOff(Shard shard) {
         return view(shard).replicas().stream()
                 .filter(NodeSight::isCutOff)
@@ -351,7 +378,7 @@ public abstract sealed class ClusterModel permits LoopContext {
                 .collect(Collectors.toMap(id -> id, id -> Exclusion.CUT_OFF));
     }
 
-    /** Nodes that are about to be restarted, or that have just joined. */
+    /** Returns the nodes that must not be promoted because they are drained for a restart or have just joined. */
     public Map<NodeId, Exclusion> notPromotable() {
         Map<NodeId, Exclusion> excluded = new HashMap<>();
         state.maintenance().drained().keySet().forEach(node -> excluded.put(node, Exclusion.DRAINED));
@@ -359,12 +386,12 @@ public abstract sealed class ClusterModel permits LoopContext {
         return excluded;
     }
 
-    /** Slots that operations are moving. */
+    /** Returns the slots that operations are migrating. */
     public SlotSet movingSlots() {
         return moving;
     }
 
-    /** The longest lease that the primary of a shard may have. */
+    /** Returns the longest lease that the shard's primary may hold. */
     public LeaseTiming leaseOf(String shard) {
         return options.leases().atLeast(state.maintenance().leaseMillis(shard));
     }
@@ -373,12 +400,12 @@ public abstract sealed class ClusterModel permits LoopContext {
         return state.maintenance().custody();
     }
 
-    /** Whether there are nodes that this group, and no other, gives orders to. */
+    /** Returns whether the cluster has nodes that receive their commands from this coordinator group. */
     public boolean givesOrders() {
         return !state.map().shards().isEmpty() && custody().charge() != Charge.OBSERVING;
     }
 
-    /** Whether Slotkeeper may act on the nodes. */
+    /** Returns whether Slotkeeper manages the nodes and may act on them. */
     public boolean inCharge() {
         return custody().charge() == Charge.IN_CHARGE && !isOutranked();
     }

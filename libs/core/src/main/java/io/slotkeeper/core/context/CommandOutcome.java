@@ -6,26 +6,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What became of a command, as far as the leader can tell.
+ * The outcome of an agent command, as far as the leader can determine it.
  *
- * @param kind how to go on
- * @param text when done, what the order asks for, mostly nothing; else what went wrong
- * @param offset replication offset where the order asks for one, else -1
- * @param figures what else the order asks for
- * @param report the agent's report after the command, when it answered
+ * @param kind determines how the sender continues
+ * @param text on success, the text that the command requested (usually empty); otherwise the error
+ * @param offset the replication offset if the command requested one, otherwise -1
+ * @param figures any other values that the command requested
+ * @param report the agent's node report after the command, if the agent replied
  */
 public record CommandOutcome(
         Kind kind, String text, long offset, Map<String, Long> figures, Optional<AgentReport> report) {
-    /** How to go on after a command. */
+    /** The classes of outcome that a sender must handle. */
     public enum Kind {
         DONE,
-        /** Its end is not reached and will not be reached by this attempt. */
+        /** The command has not taken effect, and this attempt never will. */
         NOT_DONE,
-        /** Not begun, but it will be accepted a little later. */
+        /** The agent did not start the command, but will accept a retry shortly. */
         LATER,
-        /** The agent has seen a younger leader or a younger epoch. */
+        /** The agent rejected the command because it has seen a newer leader or a newer shard epoch. */
         STALE,
-        /** The end may be reached, now or a little later. */
+        /** The command may have taken effect, or may still take effect. */
         UNKNOWN
     }
 

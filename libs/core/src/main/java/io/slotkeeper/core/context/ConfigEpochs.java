@@ -13,39 +13,45 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Coordinates the nodes that take a higher config epoch. The {@link ClaimTable} decides which primaries need one.
+ * Coordinates which nodes take a higher config epoch with {@code CLUSTER BUMPEPOCH}. The {@link ClaimTable} decides
+ * which primaries need a higher epoch.
  *
- * <p>It also keeps the highest epoch on a node that claims no slots. A Redis 6.2 replica that restarts reads its primary's epoch from its file, and
- * {@code CLUSTER FAILOVER TAKEOVER} keeps an epoch that is the highest known. After a promotion, its claim would be no newer than its predecessor's.
- * Soft state of one leader.
+ * <p>This class also keeps the highest epoch on a node that claims no slots. A restarted Redis 6.2 replica reads its
+ * primary's epoch from nodes.conf, and {@code CLUSTER FAILOVER TAKEOVER} keeps an epoch that is already the highest
+ * known. Without this rule, the claim of such a replica would be no newer than the old primary's after a promotion.
+ *
+ * <p>This is in-memory state of one leadership.
  */
 public final class ConfigEpochs {
-    /** After this time every node has received the epoch that one of them took. */
+    /** The time within which gossip spreads a new config epoch to all nodes. */
     private static final long TURN_MILLIS = 2_000;
 
-    /** Longer than a turn, so that another node is tried first. */
+    /** How long a node waits for its next turn. Longer than a turn, so that another node is tried first. */
     private static final long NEXT_TURN_MILLIS = 3_000;
 
-    /** A claim is outranked only after it has been the highest for this long, because it changes often during a migration. */
+    /**
+     * How long a claim must have been the highest before a node is asked to exceed it. The highest claim changes often
+     * during a slot migration.
+     */
     private static final long STANDING_MILLIS = 1_000;
 
     private record Turn(NodeId helper, long sinceNanos) {}
 
     private final ClaimTable claims;
 
-    /** By shard, the epoch at which its primary could not take a higher one, because it knew of none above its own. */
+    /** By shard ID, the epoch at which the primary could not raise its epoch because it knew of no higher one. */
     private final Map<String, Long> stuckPrimaries = new HashMap<>();
 
-    /** The replicas that have the epoch of the highest claim, and so cannot take a higher one. */
+    /** The replicas that have the same epoch as the highest claim, and therefore cannot raise it. */
     private final Set<NodeId> level = new HashSet<>();
 
-    /** The nodes that have not answered a command to take a higher epoch. */
+    /** The nodes whose agents have not answered a command to raise the config epoch. */
     private final Set<NodeId> pending = new HashSet<>();
 
     private long highestClaim;
     private long highestClaimNanos;
 
-    /** A node without slots has a higher epoch than this. */
+    /** The highest epoch that a node without slots is known to exceed. */
     private long outranked;
 
     private Optional<Turn> turn = Optional.empty();
@@ -62,26 +68,26 @@ public final class ConfigEpochs {
         }
     }
 
-    /** The epoch of the highest claim, once it is stable and as long as no node is known to have a higher one. */
+    /** Returns the epoch of the highest claim if that claim is stable and no node is known to have a higher epoch. */
     public OptionalLong toOutrank(Moment now) {
         return highestClaim > outranked && now.millisSince(highestClaimNanos) >= STANDING_MILLIS
                 ? OptionalLong.of(highestClaim)
                 : OptionalLong.empty();
     }
 
-    /** The epoch of the highest claim, as long as some nodes may not have received a higher one. */
+    /** Returns the epoch of the highest claim, as long as some nodes may not have received a higher epoch. */
     public OptionalLong highestClaim(Moment now) {
         boolean spread = turn.filter(last -> now.millisSince(last.sinceNanos) < TURN_MILLIS)
                 .isEmpty();
         return highestClaim > outranked || !spread ? OptionalLong.of(highestClaim) : OptionalLong.empty();
     }
 
-    /** Records that a node without slots has a higher epoch than this. */
+    /** Records that a node without slots has a config epoch above the given one. */
     public void markOutranked(long epoch) {
         outranked = Math.max(outranked, epoch);
     }
 
-    /** Records the outcome of a repair that was to raise a node's epoch above {@code above}. */
+    /** Records the outcome of a repair that tried to raise a node's config epoch above {@code above}. */
     public void onBumpCompleted(Shard shard, NodeSight node, long above, boolean raised) {
         if (node.node().equals(shard.primary())) {
             if (!raised) {
@@ -94,7 +100,7 @@ public final class ConfigEpochs {
         }
     }
 
-    /** Whether the node could not exceed the epoch of the highest claim. */
+    /** Returns whether the node has failed to exceed the epoch of the highest claim. */
     public boolean isLevel(NodeId node) {
         return level.contains(node);
     }
@@ -111,20 +117,23 @@ public final class ConfigEpochs {
         pending.remove(node);
     }
 
-    /** Whether a node may have a higher epoch than it last reported. */
+    /** Returns whether the node may have a higher config epoch than it last reported. */
     public boolean mayHaveRisen(NodeId node) {
         return pending.contains(node);
     }
 
-    /** Whether the shard's primary needs a higher epoch, and another node has to take one first. */
+    /**
+     * Returns whether the shard's primary needs a higher config epoch, but can take one only after another node has.
+     */
     public boolean needsHelp(ShardView view) {
         return claims.epochToPass(view).isPresent()
                 && stuckPrimaries.getOrDefault(view.shard().id(), -1L) == ClaimTable.epochOf(view.primary());
     }
 
     /**
-     * Lets one node at a time take a higher epoch. Two nodes that did so together would get the same one. If they were promoted one after the other,
-     * the first could win against the second.
+     * Lets only one node at a time raise its config epoch, and returns whether it is this node's turn. Two nodes that
+     * raised their epochs together would get the same value. If they were later promoted one after the other, the first
+     * could win against the second.
      */
     public boolean takesTurn(NodeId helper, Moment now) {
         boolean isLast = turn.filter(last -> last.helper.equals(helper)).isPresent();

@@ -9,19 +9,19 @@ import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.Request;
 
-/** Something that the control loop has to know. */
+/** An input of the control loop. */
 public sealed interface ControlEvent {
-    /** Time has passed; sent in the rhythm of the heartbeats, and when a {@link Effect.WakeUp} is due. */
+    /** A timer tick. Sent at the heartbeat interval, and when an {@link Effect.WakeUp} is due. */
     record Tick(long loopLagMillis) implements ControlEvent {}
 
     /**
-     * This coordinator leads from now on.
+     * This coordinator has become the leader.
      *
-     * @param freshClusterId to be the cluster's id if it has none yet
+     * @param freshClusterId the ID to assign if the cluster has none yet
      */
     record LeadershipGained(long term, ClusterState state, String freshClusterId) implements ControlEvent {}
 
-    /** This coordinator does not lead any more. */
+    /** This coordinator is no longer the leader. */
     record LeadershipLost() implements ControlEvent {}
 
     /** A record was committed and applied. */
@@ -30,54 +30,56 @@ public sealed interface ControlEvent {
     /** The state was replaced by a snapshot. */
     record StateReplaced(ClusterState state) implements ControlEvent {}
 
-    /** A proposal did not get through, or nobody knows whether it did. */
+    /** A proposal has failed, or its outcome is unknown. */
     record ProposalFailed(SlotMapRecord record, String why) implements ControlEvent {}
 
     /** An agent has sent a heartbeat. */
     record HeartbeatReceived(Heartbeat heartbeat) implements ControlEvent {}
 
-    /** Hazelcast found an agent's process gone. */
+    /** Hazelcast has detected that an agent's process has left. */
     record AgentDeparted(String agent) implements ControlEvent {}
 
-    /** An agent answered a command. */
+    /** An agent has replied to a command. */
     record ReplyReceived(CommandReply reply) implements ControlEvent {}
 
     /**
-     * No answer to a command.
+     * A command has received no reply.
      *
-     * @param delivered false when the command certainly never reached the agent
+     * @param delivered false if the command certainly never reached the agent
      */
     record CommandLost(long commandId, boolean delivered) implements ControlEvent {}
 
     /**
-     * This coordinator's own probe of a node ended.
+     * This coordinator's own probe of a node has completed.
      *
-     * @param runId of the process that answered; empty if it requires a password or TLS
+     * @param runId the run ID of the process that answered; empty if the server requires a password or TLS
      */
     record NodeProbed(NodeId node, Presence found, String runId) implements ControlEvent {
-        /** It is known that nobody else is there. */
+        /** Creates the result of a probe for an address at which only this node can answer. */
         public NodeProbed(NodeId node, boolean answered) {
             this(node, answered ? Presence.ITSELF : Presence.NOBODY, "");
         }
     }
 
     /**
-     * Somebody wants something of the leader. Answered exactly once, by an {@link Effect.Answer} with the same number.
+     * A request for the leader has arrived. The loop answers it exactly once, with an {@link Effect.Answer} that has
+     * the same request ID.
      *
-     * @param requestId unique among all requests of this coordinator
+     * @param requestId unique among all requests to this coordinator
      */
     record Requested(long requestId, Request<?> request) implements ControlEvent {}
 
-    /** A verified promotion has been handed to the subscribers. */
+    /** A verified promotion has been published to the subscribers. */
     record Published(String shard, long epoch, long publishMicros) implements ControlEvent {}
 
     /**
-     * A majority of the coordinators has confirmed the leadership, asked after the round began.
+     * A quorum of coordinators has confirmed this leadership. Each of them was asked after the round began.
      *
-     * @param featureLevel the lowest {@link io.slotkeeper.core.protocol.FeatureLevel} of all coordinators; 0 while one has not announced its own
+     * @param featureLevel the lowest {@link io.slotkeeper.core.protocol.FeatureLevel} of all coordinators; 0 until
+     *     every coordinator has announced its level
      */
     record LeadershipConfirmed(long round, int featureLevel) implements ControlEvent {}
 
-    /** The leadership was not confirmed. */
+    /** A confirmation round has ended without a quorum. */
     record LeadershipDoubted(long round) implements ControlEvent {}
 }

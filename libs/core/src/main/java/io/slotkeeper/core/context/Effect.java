@@ -9,11 +9,16 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the shell has to do for the control loop. Each effect hands itself to the matching method of a handler. */
+/**
+ * An output of the control loop: an action that the surrounding I/O code must perform. Each effect dispatches itself to
+ * the matching method of a {@link Handler}.
+ */
 public sealed interface Effect {
     void accept(Handler handler);
 
-    /** The shell. Every method starts the work and returns; what comes of it is a {@link ControlEvent}. */
+    /**
+     * Performs effects. Each method starts the work and returns at once; the result arrives as a {@link ControlEvent}.
+     */
     interface Handler {
         void propose(Propose effect);
 
@@ -34,7 +39,7 @@ public sealed interface Effect {
         void grant(Grant effect);
     }
 
-    /** Ask for a record to be committed. */
+    /** Proposes a record for the Raft log. */
     record Propose(SlotMapRecord record) implements Effect {
         @Override
         public void accept(Handler handler) {
@@ -43,11 +48,11 @@ public sealed interface Effect {
     }
 
     /**
-     * Send a command to an agent.
+     * Sends a command to an agent.
      *
-     * @param agent stable name, for logs
-     * @param address address of the agent's process
-     * @param timeoutMillis after which the command is lost
+     * @param agent the agent's name, for logs
+     * @param address the address of the agent process
+     * @param timeoutMillis the time after which an unanswered command counts as lost
      */
     record Send(String agent, String address, GuardedOrder command, long timeoutMillis) implements Effect {
         @Override
@@ -56,7 +61,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Find out whether a node answers this coordinator directly. */
+    /** Probes whether a node answers this coordinator directly. */
     record Probe(Node node) implements Effect {
         @Override
         public void accept(Handler handler) {
@@ -65,9 +70,10 @@ public sealed interface Effect {
     }
 
     /**
-     * Answer a {@link ControlEvent.Requested}. What a drill does to the leader itself is done by whoever gets this, after the answer.
+     * Answers a {@link ControlEvent.Requested}. If the request was a drill that targets the leader itself, the handler
+     * injects the fault after it has sent the answer.
      *
-     * @param requestId of the request
+     * @param requestId the ID of the request
      */
     record Answer(long requestId, Result result) implements Effect {
         @Override
@@ -77,15 +83,15 @@ public sealed interface Effect {
     }
 
     /**
-     * Tell people.
+     * Reports an event to the operator.
      *
-     * @param level how urgent
-     * @param shard shard id, empty when it is about a node or the cluster
-     * @param code stable reason code
-     * @param text one sentence
+     * @param level the severity
+     * @param shard the shard ID; empty if the event concerns a node or the whole cluster
+     * @param code a stable reason code
+     * @param text the message for the operator
      */
     record Note(Level level, String shard, String code, String text) implements Effect {
-        /** How urgent a note is. */
+        /** The severity of an event. */
         public enum Level {
             INFO,
             WARNING,
@@ -99,11 +105,11 @@ public sealed interface Effect {
     }
 
     /**
-     * Count a promotion in the metrics.
+     * Records a promotion in the metrics.
      *
-     * @param cause stable reason code
-     * @param outcome {@code promoted} or the code of the abort
-     * @param phases durations, all in microseconds, by name: detect, commit, promote, blocked
+     * @param cause a stable reason code
+     * @param outcome {@code promoted}, or the abort code
+     * @param phases the durations of the phases (detect, commit, promote, blocked) in microseconds, by name
      */
     record Promoted(String shard, long epoch, String cause, String outcome, Map<String, Long> phases)
             implements Effect {
@@ -117,7 +123,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a {@link ControlEvent.Tick} after a time that is shorter than the usual rhythm. */
+    /** Requests a {@link ControlEvent.Tick} earlier than the next regular one. */
     record WakeUp(long afterMillis) implements Effect {
         @Override
         public void accept(Handler handler) {
@@ -126,8 +132,9 @@ public sealed interface Effect {
     }
 
     /**
-     * Have a majority of the coordinators confirm that nobody leads in a higher term: asked from now on, not before. Ends in
-     * {@link ControlEvent.LeadershipConfirmed} or {@link ControlEvent.LeadershipDoubted} with the same round.
+     * Asks the other coordinators to confirm that no leader of a higher term exists. Only replies to requests that are
+     * sent after this effect count. The result is a {@link ControlEvent.LeadershipConfirmed} or
+     * {@link ControlEvent.LeadershipDoubted} with the same round.
      */
     record ConfirmLeadership(long round, long term) implements Effect {
         @Override
@@ -136,7 +143,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a lease to an agent's lease address; no answer is waited for. */
+    /** Sends a lease to an agent's lease address, without waiting for a reply. */
     record Grant(String address, LeaseGrant grant) implements Effect {
         @Override
         public void accept(Handler handler) {

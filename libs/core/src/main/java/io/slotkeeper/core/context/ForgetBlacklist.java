@@ -8,17 +8,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Nodes that this leader has had forgotten within the last minute. From Redis 7.2 on all nodes forget such a one again and again for so long,
- * and with it its slots and the marks that name it. Right after an introduction all looks well. Of other bans a leader knows
- * only the {@link ForgottenOwners}. Soft state of one leader.
+ * Tracks the nodes that this leader has removed with {@code CLUSTER FORGET} within the last minute.
+ *
+ * <p>Since Redis 7.2, gossip spreads the blacklist entry. For that minute, all nodes repeatedly forget the node,
+ * together with its slots and any IMPORTING or MIGRATING state that names it. The cluster looks healthy right after
+ * each {@code CLUSTER MEET}. Blacklist entries that this leader did not cause are visible only through
+ * {@link ForgottenOwners}.
+ *
+ * <p>This is in-memory state of one leadership.
  */
 public final class ForgetBlacklist {
-    /** Servers count the minute in whole seconds, and each that passes a ban on may round it up. */
+    /**
+     * How long an entry lasts. Servers count the minute in whole seconds, and each server that gossips the entry may
+     * round it up.
+     */
     public static final long MILLIS = 65_000;
 
     private final Map<NodeId, Long> sinceNanos = new HashMap<>();
 
-    /** A node has forgotten others. */
+    /** Records that a node has forgotten other nodes. */
     void forgot(NodeView node, Stream<NodeId> others, Moment now) {
         sinceNanos.values().removeIf(since -> now.millisSince(since) >= MILLIS);
         if (node.spreadsBans()) {

@@ -18,18 +18,25 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Primaries whose slots are nobody's to another primary, because that one has forgotten them. If it restarts from a dump that still holds keys of
- * those slots, it claims them before any agent can act, and with the higher config epoch it has their owner delete all keys. So the owner has to
- * have the higher one beforehand.
+ * Finds the primaries that another primary has forgotten, and whose slots that other primary therefore considers
+ * unassigned. If the other primary restarts from an RDB that still holds keys of those slots, it claims the slots
+ * before any agent can act. With a higher config epoch it wins them, and their real owner deletes all their keys. The
+ * real owner must therefore have the higher config epoch in advance.
  *
- * <p>A {@link ViewDigest} is a sum over the owners, so what it lacks tells who is missing, as long as those are one or two. A node that is silent
- * counts with what it said last, which is also what it would start with. Soft state of one leader.
+ * <p>A {@link ViewDigest} is a sum with one term for each slot owner. The difference from the expected sum identifies
+ * the missing owners, if there are at most two. For a silent node, its last report counts, which is also the state that
+ * the node would restart with.
+ *
+ * <p>This is in-memory state of one leadership.
  */
 final class ForgottenOwners {
-    /** After an introduction all looks well, until a third node passes the ban on again. */
+    /**
+     * How long an incomplete view is remembered. A view looks complete after a {@code CLUSTER MEET}, until a third node
+     * gossips the blacklist entry again.
+     */
     private static final long RELAPSE_MILLIS = 3000;
 
-    /** What primaries have believed lately while they did not know all nodes, and when last. */
+    /** The recent views of primaries that did not know all nodes, with the time at which each was last reported. */
     private final Map<Belief, Long> beliefs = new HashMap<>();
 
     private final Set<NodeId> missed = new HashSet<>();
@@ -37,14 +44,17 @@ final class ForgottenOwners {
 
     private record Belief(NodeId viewer, long digestOfOthers) {}
 
-    /** A node does not know the serving primary of another shard. */
+    /** Records that {@code viewer} does not know {@code owner}, the serving primary of another shard. */
     private record Gap(NodeId viewer, NodeId owner) {
         Gap reversed() {
             return new Gap(owner, viewer);
         }
     }
 
-    /** Looks at the reports of a shard. Servers that do not spread bans are introduced again at once, and for good. */
+    /**
+     * Records the incomplete views in a shard's node reports. Servers that do not gossip their blacklist are ignored,
+     * because one {@code CLUSTER MEET} repairs their view at once and permanently.
+     */
     void note(ShardView shard, int nodes, Moment now) {
         if (shard.shard().state() != ShardState.FORMING) {
             shard.nodes().forEach(node -> node.view()
@@ -54,7 +64,7 @@ final class ForgottenOwners {
         }
     }
 
-    /** Holds what was noted against the claims of all primaries. */
+    /** Compares the recorded views with the slot claims of all primaries. */
     void find(ClusterModel model) {
         beliefs.values().removeIf(last -> model.now().millisSince(last) > RELAPSE_MILLIS);
         missed.clear();
@@ -66,7 +76,7 @@ final class ForgottenOwners {
             if (viewer.isUp()) {
                 missed.add(gap.owner);
             }
-            // Two that have forgotten each other cannot both be ahead.
+            // If two primaries have forgotten each other, only one of them can have the higher epoch.
             if (!gaps.contains(gap.reversed())
                     || (hasGivenSlots(model, gap) && !hasGivenSlots(model, gap.reversed()))) {
                 viewer.view().ifPresent(view -> epochsToPass.merge(gap.owner, view.configEpoch(), Math::max));
@@ -74,7 +84,10 @@ final class ForgottenOwners {
         }
     }
 
-    /** Whether the viewer's shard has had slots of the owner, as far as the operations in the log tell. */
+    /**
+     * Returns whether an operation in the Raft log migrates, or has migrated, slots from the viewer's shard to the
+     * owner.
+     */
     private static boolean hasGivenSlots(ClusterModel model, Gap gap) {
         String source = shardOf(model, gap.viewer).id();
         SlotSet owned = shardOf(model, gap.owner).slots();
@@ -127,12 +140,15 @@ final class ForgottenOwners {
                 .orElse(Set.of());
     }
 
-    /** Whether a primary that is up has forgotten it. */
+    /** Returns whether a primary that is up has forgotten the given primary. */
     boolean contains(NodeId owner) {
         return missed.contains(owner);
     }
 
-    /** The highest config epoch of those that have forgotten a primary, unless its own is higher. */
+    /**
+     * Returns the highest config epoch among the primaries that have forgotten the owner. Empty if the owner's own
+     * epoch is higher.
+     */
     OptionalLong epochToPass(NodeId owner, long own) {
         Long epoch = epochsToPass.get(owner);
         return epoch != null && epoch >= own ? OptionalLong.of(epoch) : OptionalLong.empty();

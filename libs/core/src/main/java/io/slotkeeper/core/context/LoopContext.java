@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What the parts of the control loop share: all that is known of the cluster, and the ways to act on it, which are orders to agents, records for
- * the log and answers to requests. Lives as long as one leadership, or as the time between two.
+ * The context that all components of the control loop share. It adds actions to the {@link ClusterModel}: sending
+ * commands to agents, proposing records for the Raft log, and answering requests. An instance lives for one leadership,
+ * or for the time between two leaderships.
  */
 public final class LoopContext extends ClusterModel {
     private final Map<Long, Consumer<CommandOutcome>> openCommands = new HashMap<>();
@@ -44,7 +45,7 @@ public final class LoopContext extends ClusterModel {
     private Optional<MovesUnderWay> moves = Optional.empty();
     private List<SlotMove> outdatedCopies = List.of();
     private Map<String, SlotSet> openedByHand = Map.of();
-    /** Records of a higher level are not proposed: some coordinator may not be able to read them. */
+    /** The highest feature level that all coordinators support. Records of a higher level are not proposed. */
     private int readableLevel;
 
     private long lagMillis;
@@ -63,8 +64,9 @@ public final class LoopContext extends ClusterModel {
     }
 
     /**
-     * This coordinator begins to lead, or stops. What every coordinator knows goes on: the log, the reports of agents, the time. Whatever else this
-     * context knew ends with it, and so do its commands, proposals and requests.
+     * Returns the context for a new role, when this coordinator gains or loses the leadership. The replicated state,
+     * the agents' heartbeats and the current time carry over. Everything else is dropped, including pending commands
+     * and proposals. Pending requests are answered with {@code OUTCOME_UNKNOWN}.
      */
     public LoopContext next(boolean leads, long newTerm) {
         requests.abandoned().forEach(this::emit);
@@ -76,12 +78,15 @@ public final class LoopContext extends ClusterModel {
         return moves.isPresent() && moves.get().isHandingOver(shard);
     }
 
-    /** As {@link MovesUnderWay#unmarkedSlots}. */
+    /** See {@link MovesUnderWay#unmarkedSlots}. */
     public SlotSet unmarkedSlots() {
         return moves.isPresent() ? moves.get().unmarkedSlots() : SlotSet.empty();
     }
 
-    /** Slots of which a shard holds keys that are about to be deleted: nobody may take them for moved ones, or bring others to them. */
+    /**
+     * Returns the slots for which the shard holds leftover keys that are about to be deleted. These keys must not be
+     * mistaken for migrated keys, and no other keys of these slots may be migrated to the shard.
+     */
     public SlotSet outdatedCopiesAt(String shard) {
         SlotSet slots = SlotSet.empty();
         for (SlotMove move : outdatedCopies) {
@@ -90,17 +95,20 @@ public final class LoopContext extends ClusterModel {
         return slots;
     }
 
-    /** Each move goes from the shard that holds such keys to the owner of their slots. */
+    /** Sets the leftover keys. Each move leads from the shard that holds such keys to the owner of their slots. */
     public void outdatedCopies(List<SlotMove> moves) {
         outdatedCopies = List.copyOf(moves);
     }
 
-    /** Slots that somebody has begun to move to a shard by hand, also if the nodes have lost their marks since. */
+    /**
+     * Returns the slots that the operator has started to migrate to the shard manually, even if the nodes have since
+     * lost their IMPORTING or MIGRATING state.
+     */
     public SlotSet openedByHandTo(String shard) {
         return openedByHand.getOrDefault(shard, SlotSet.empty());
     }
 
-    /** By the shard that they were opened to. */
+    /** Sets the slots that are being migrated manually, by target shard ID. */
     public void openedByHand(Map<String, SlotSet> slots) {
         openedByHand = Map.copyOf(slots);
     }
@@ -109,7 +117,10 @@ public final class LoopContext extends ClusterModel {
         moves = Optional.of(ofThisLeader);
     }
 
-    /** The event loop was late. What is not heard means nothing until there was time to hear it. */
+    /**
+     * Records a delay of the event loop. After a delay, missing heartbeats prove nothing until the loop has had time to
+     * receive them.
+     */
     public void lagged(long millis) {
         if (millis >= lagMillis() || millis > options().failover().maxLeaderLagMillis()) {
             lagMillis = millis;
@@ -117,20 +128,20 @@ public final class LoopContext extends ClusterModel {
         }
     }
 
-    /** The longest delay of the event loop within the time after which silence counts. */
+    /** Returns the longest delay of the event loop within the last silence timeout, in milliseconds. */
     public long lagMillis() {
         return now().millisSince(laggedNanos) <= options().detection().silenceAfterMillis() ? lagMillis : 0;
     }
 
-    /** What every coordinator of the group reads, as far as is known. */
+    /** Sets the highest feature level that all coordinators are known to support. */
     public void readableLevel(int level) {
         readableLevel = level;
     }
 
-    /** Whether every coordinator of the group can read such records, as far as is known. */
+    /** Returns whether all coordinators are known to be able to read records of this type. */
     public boolean isReadable(RecordType type) {
-        // A leader may never have heard its predecessor. But that one has written where a copy ended, so it knew that
-        // all read this.
+        // A new leader may never have learned its predecessor's feature level. COPY_END_CHANGED is safe anyway: the
+        // predecessor has already logged where a copy ended, so it knew that all coordinators can read this type.
         return type.level() <= readableLevel || type == RecordType.COPY_END_CHANGED;
     }
 
@@ -147,7 +158,10 @@ public final class LoopContext extends ClusterModel {
         return taken;
     }
 
-    /** Proposes a record unless one about the same subject is still under way, or a coordinator cannot read it. Returns whether it did. */
+    /**
+     * Proposes a record, and returns whether it did. Nothing is proposed if this coordinator is not the leader, if a
+     * record with the same subject is still pending, or if some coordinator cannot read the record.
+     */
     public boolean propose(SlotMapRecord record) {
         if (!leader() || !isReadable(record.type()) || !openProposals.add(record.subject())) {
             return false;
@@ -169,31 +183,35 @@ public final class LoopContext extends ClusterModel {
         requests.failed(record, why).forEach(this::emit);
     }
 
-    /** From the next orders on, those of this group outrank all that agents have seen. */
+    /**
+     * Proposes a new coordinator generation. After the commit, this group's commands carry a higher fencing token than
+     * any that agents have seen.
+     */
     public void beginEra() {
         propose(new EraBegun(nextEra()));
     }
 
-    /** Logs a sentence and keeps it in the history. */
+    /** Logs an event and proposes it for the history. */
     public void note(Effect.Note.Level level, String shard, String code, String text) {
         emit(new Effect.Note(level, shard, code, text));
         propose(new DecisionNoted(shard, code, text, now().epochMillis()));
     }
 
-    /** Somebody waits for an answer from now on. */
+    /** Registers a request that is waiting for its answer. */
     public void opened(long requestId) {
         requests.opened(requestId);
     }
 
-    /** Answers a request with what is wrong, the rule and the remedy. */
+    /** Refuses a request. The text should state the problem, the rule and the remedy. */
     public void refuse(long requestId, RefusalCode code, String text) {
         emit(OpenRequests.refusal(requestId, code, text));
     }
 
     /**
-     * Proposes the record that a request is about.
+     * Proposes a record on behalf of a request. If the outcome of the proposal is unknown, the request is answered
+     * automatically.
      *
-     * @param then hears what became of it once it is applied, and answers; whoever asked is told by itself when that cannot be known
+     * @param then receives the outcome when the record is applied, and must answer the request
      */
     public void proposeFor(long requestId, SlotMapRecord record, Consumer<ApplyOutcome> then) {
         if (propose(record)) {
@@ -202,19 +220,22 @@ public final class LoopContext extends ClusterModel {
             refuse(
                     requestId,
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "another change of the same is being committed; try again");
+                    "a conflicting change is being committed; try again");
         }
     }
 
-    /** A record was applied, by whoever it was proposed; the state has it already. */
+    /**
+     * Continues the request that is waiting for an applied record, if there is one. The state already includes the
+     * record, which any coordinator may have proposed.
+     */
     public void applied(SlotMapRecord record, ApplyOutcome outcome) {
         requests.applied(record, outcome);
     }
 
     /**
-     * Sends an order to the agent of a node; the outcome comes back exactly once unless leadership is lost before.
+     * Sends a command to a node's agent. The callback runs exactly once, unless the leadership is lost first.
      *
-     * @param notAfterNanos on the agent's clock, see {@link #onAgentClock}
+     * @param notAfterNanos the command's deadline on the agent's clock; see {@link #onAgentClock}
      */
     public void send(
             Node node,
@@ -237,7 +258,7 @@ public final class LoopContext extends ClusterModel {
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
     }
 
-    /** Some orders leave more behind than reports tell. */
+    /** Wraps the callback to track side effects of the command that node reports do not show. */
     private Consumer<CommandOutcome> watched(Node node, Order order, Consumer<CommandOutcome> then) {
         if (order instanceof Order.Promote promote) {
             return notingBans(node, () -> promote.formers().stream().map(FormerPrimary::node), then);
@@ -249,7 +270,11 @@ public final class LoopContext extends ClusterModel {
         return order instanceof Order.BumpEpoch ? untilAnswered(node, then) : then;
     }
 
-    /** @param forgettable count as forgotten if the node knows fewer others afterwards */
+    /**
+     * Wraps the callback to update the {@link ForgetBlacklist}.
+     *
+     * @param forgettable the nodes that count as forgotten if the node knows fewer nodes after the command
+     */
     private Consumer<CommandOutcome> notingBans(
             Node node, Supplier<Stream<NodeId>> forgettable, Consumer<CommandOutcome> then) {
         int known = sessionOf(node)
@@ -265,7 +290,10 @@ public final class LoopContext extends ClusterModel {
         };
     }
 
-    /** Members, former ones, and spares that have met somebody. */
+    /**
+     * Returns the nodes that cluster members may know: current members, former members, and spares that have met
+     * another node.
+     */
     private Stream<NodeId> acquaintances() {
         return Stream.concat(
                 state().nodes().values().stream()
@@ -278,7 +306,10 @@ public final class LoopContext extends ClusterModel {
                 state().maintenance().membership().outside());
     }
 
-    /** Until it has answered, the node may have a higher config epoch than it last said. */
+    /**
+     * Wraps the callback to track that the node may have a higher config epoch than it last reported, until its agent
+     * replies.
+     */
     private Consumer<CommandOutcome> untilAnswered(Node node, Consumer<CommandOutcome> then) {
         configEpochs().onBumpSent(node.id());
         return outcome -> {
@@ -290,8 +321,8 @@ public final class LoopContext extends ClusterModel {
     }
 
     /**
-     * A moment on this coordinator's clock, expressed on the clock of a node's agent. Never later than the moment itself:
-     * the agent's report was sent before it was heard.
+     * Converts a time on this coordinator's clock to the clock of a node's agent. The result is never later than the
+     * true time, because the agent's report was sent before it was received.
      */
     public long onAgentClock(Node node, long nanos) {
         return sessionOf(node)
@@ -299,7 +330,7 @@ public final class LoopContext extends ClusterModel {
                 .orElse(Long.MIN_VALUE);
     }
 
-    /** The deadline of an {@link Order.AllowSync} that rests on the newest report about a node. */
+    /** Returns the deadline for an {@link Order.AllowSync} that is based on the node's latest report. */
     public long deadlineToFeed(Node node) {
         return sessionOf(node)
                 .map(s -> s.report().sentNanos() + Order.AllowSync.LASTS_NANOS)
@@ -313,7 +344,10 @@ public final class LoopContext extends ClusterModel {
         }
     }
 
-    /** Never given twice, whoever leads: an answer to something that an earlier leadership began finds nobody. */
+    /**
+     * Returns a number that this coordinator has not used in any leadership, so that a late reply to an earlier
+     * leadership matches nothing.
+     */
     public long nextNumber() {
         return nextNumber++;
     }

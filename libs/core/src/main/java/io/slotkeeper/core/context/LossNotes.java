@@ -7,22 +7,23 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Writes reports of lost writes into the history, once for each server process. An ordinary note is dropped when its proposal fails. These are
- * proposed again until the history has them, and a new leader finds them there by the run id that they name.
+ * Records lost writes in the history, once for each server process. An ordinary history event is dropped if its
+ * proposal fails, but a loss event is proposed again until it is committed. The event names the run ID, so that a new
+ * leader can find it in the history.
  */
 public final class LossNotes {
     private final LoopContext context;
     private final String code;
-    /** By shard, the last proposal. */
+    /** The last proposed event, by shard ID. */
     private final Map<String, DecisionNoted> proposed = new HashMap<>();
 
-    /** For notes with that reason code. */
+    /** Creates a recorder for events with the given reason code. */
     public LossNotes(LoopContext context, String code) {
         this.context = context;
         this.code = code;
     }
 
-    /** Returns whether the history has the note about that process, and proposes it if not. */
+    /** Returns whether the history already has the event for the given process. Proposes the event if it does not. */
     public boolean commit(String shard, String runId, Supplier<String> text) {
         String mark = " (run id " + runId + ")";
         if (context.state().history().stream().anyMatch(entry -> isNote(entry, shard, mark))) {

@@ -2,14 +2,18 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.slot.SlotSet;
 
-/** What a leader knows of moving slots beyond the journal. */
+/** The leader's in-memory knowledge of running slot migrations, beyond what their journal contains. */
 public interface MovesUnderWay {
-    /** Whether writes of a shard wait, or soon will, because slots change their owner: nothing else may pause or resume them. */
+    /**
+     * Returns whether writes to the shard are paused for a cutover, or are about to be paused. No other component may
+     * pause or resume writes during that time.
+     */
     boolean isHandingOver(String shard);
 
     /**
-     * Slots of open windows of which no key has left its source. A new primary gets no marks for them: it would send clients away, and then
-     * the keys could not be copied any more.
+     * Returns the slots of open batches from which no key has left the source yet. A new primary gets no IMPORTING or
+     * MIGRATING state for these slots. With that state it would redirect clients, and the keys could no longer be
+     * copied in bulk.
      */
     SlotSet unmarkedSlots();
 }

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Finds the nodes that people mean, by id or by the agent's name. One agent may have had several: one that was lost with its disk, and
- * the one that is at its address now.
+ * Resolves a node ID or agent name from a request to a node. One agent name can match several nodes: for example, a
+ * node that was lost with its disk, and the node that now runs at its address.
  */
 public final class NodeNames {
     private final ClusterModel context;
@@ -20,21 +20,21 @@ public final class NodeNames {
         this.context = context;
     }
 
-    /** For who wants to use it: the one that is there, if any is. */
+    /** Resolves a name for a request that uses the node. Prefers the node that the agent currently reports. */
     public Optional<Node> present(String name) {
         return context.state()
                 .nodesNamed(name)
                 .max(Comparator.comparing(this::isThere).thenComparing(this::isInAShard));
     }
 
-    /** For who wants to take it out: the one that is gone, if any is. */
+    /** Resolves a name for a request that removes the node. Prefers a node that the agent no longer reports. */
     public Optional<Node> gone(String name) {
         return context.state()
                 .nodesNamed(name)
                 .min(Comparator.comparing(this::isThere).thenComparing(node -> !isInAShard(node)));
     }
 
-    /** The same for who wants to take it out of its shard. */
+    /** Resolves a name like {@link #gone}, but prefers nodes that belong to a shard. */
     public Optional<Node> leavingItsShard(String name) {
         return context.state()
                 .nodesNamed(name)
@@ -51,7 +51,10 @@ public final class NodeNames {
         return context.sight(node).view().isPresent();
     }
 
-    /** Tells somebody who has named a node that is not known how nodes are named, or why this one is not known yet. */
+    /**
+     * Returns the refusal for a name that matches no node. The message explains how to name a node, or why this node is
+     * not registered.
+     */
     public RefusedException unknown(String name) {
         Optional<AgentReport> report = context.detector().sessions().stream()
                 .map(AgentSession::report)
@@ -60,7 +63,7 @@ public final class NodeNames {
         if (report.isEmpty()) {
             return new RefusedException(
                     RefusalCode.UNKNOWN_NODE,
-                    "there is no node or agent '" + name + "'; give a node id of 40 digits or an agent's name");
+                    "there is no node or agent '" + name + "'; give a 40-character node ID or an agent name");
         }
         NodeProblem problem = context.isForeign(report.get())
                 ? NodeProblem.FOREIGN_CLUSTER
@@ -71,6 +74,6 @@ public final class NodeNames {
                         "the node of agent '" + name + "' is not registered yet; try again in a moment")
                 : new RefusedException(
                         RefusalCode.UNKNOWN_NODE,
-                        "the server beside agent '" + name + "' cannot be used: " + problem.text());
+                        "the server of agent '" + name + "' cannot be used: " + problem.text());
     }
 }

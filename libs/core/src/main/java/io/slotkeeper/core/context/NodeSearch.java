@@ -7,13 +7,16 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Presence;
 
-/** Looks for a node whose agent is not heard. The leader has no password, so the other agents of the shard look too: see {@link Sightings}. */
+/**
+ * Probes a node whose agent has stopped sending heartbeats. The leader has no Redis password, so the other agents of
+ * the shard probe the node too; see {@link Sightings}.
+ */
 public final class NodeSearch {
     private static final long TIMEOUT_MILLIS = 1000;
 
     private NodeSearch() {}
 
-    /** The answers show in later sights. */
+    /** Starts the probes. Their results appear in later observations of the node. */
     public static void begin(LoopContext context, ShardView shard, NodeSight sought) {
         context.emit(new Effect.Probe(sought.node()));
         shard.nodes()

@@ -13,19 +13,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says each thing once: when a finding has lasted for {@link #LASTS_MILLIS}, when it is over and nothing more urgent has taken its place,
- * and when a reason not to act is new. What has changed in either is said again. Findings that promote are told by the promotion itself.
+ * Records findings and skipped failovers in the history, without repeating them. An event is recorded when:
+ *
+ * <ul>
+ *   <li>a finding has lasted for {@link #LASTS_MILLIS};
+ *   <li>a recorded finding is resolved, and no more urgent finding has replaced it;
+ *   <li>a failover is skipped for a new reason;
+ *   <li>the text of a finding or of a skipped failover has changed.
+ * </ul>
+ *
+ * <p>Findings that lead to a promotion are left out, because the promotion records them.
  */
 public final class NoteBook {
     static final long LASTS_MILLIS = 1000;
-    /** What changes all the time must not push everything else out of the history. */
+    /**
+     * The minimum interval between events for one finding, so that a constantly changing text does not flood the
+     * history.
+     */
     private static final long AGAIN_AFTER_MILLIS = 10_000;
 
     private final LoopContext context;
     private final Map<String, Map<AnalysisCode, Seen>> byShard = new HashMap<>();
     private final Map<String, Told> lastSkips = new HashMap<>();
 
-    /** A finding in these words, since when, and what people were told of it, if they were. */
+    /** A current finding: its text, when it began, and the last event that was recorded for it, if any. */
     private record Seen(String text, long sinceNanos, Optional<Told> told) {}
 
     private record Told(String text, long atNanos) {}
@@ -35,9 +46,9 @@ public final class NoteBook {
     }
 
     /**
-     * Takes in what holds of a shard now.
+     * Processes the current findings of a shard.
      *
-     * @param settled whether its primary serves: while one is being replaced, nothing is over yet
+     * @param settled whether the shard is active; no finding counts as resolved while the primary is being replaced
      */
     public void update(String shard, List<Finding> findings, boolean settled) {
         Map<AnalysisCode, Seen> seen = byShard.computeIfAbsent(shard, s -> new EnumMap<>(AnalysisCode.class));
@@ -57,7 +68,7 @@ public final class NoteBook {
                 seen.get(code).told.isPresent() && present.stream().anyMatch(other -> other.compareTo(code) < 0));
         over.forEach(code -> {
             if (seen.remove(code).told.isPresent()) {
-                context.note(Level.INFO, shard, "RECOVERED", code + " is over for shard " + shard + ".");
+                context.note(Level.INFO, shard, "RECOVERED", "Shard " + shard + " has recovered from " + code + ".");
             }
         });
     }
@@ -79,7 +90,7 @@ public final class NoteBook {
         }
     }
 
-    /** In whatever words: it has lasted since it was first there. */
+    /** Returns when the finding first appeared, regardless of changes to its text. */
     private static long sinceOf(Seen before, long now) {
         return before == null ? now : before.sinceNanos;
     }
@@ -113,11 +124,11 @@ public final class NoteBook {
         context.standsStill(shard, "");
     }
 
-    /** Says what would be done, were Slotkeeper in charge. */
+    /** Records what Slotkeeper would do if it managed the cluster. */
     public void watched(String shard, Decision decision) {
         if (decision instanceof Decision.Promote promote) {
             String text = promote.finding().text() + " " + promote.candidate().name()
-                    + " would take over; Slotkeeper is not in charge and leaves it to the nodes.";
+                    + " would be promoted, but Slotkeeper does not manage this cluster and leaves failovers to the nodes.";
             Told last = lastSkips.put(shard, new Told(text, context.now().nanos()));
             if (last == null || !last.text.equals(text)) {
                 context.note(Level.WARNING, shard, "WOULD_PROMOTE", text);

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Who waits for an answer of this coordinator, and what for. The one place that says that the outcome of a request is unknown:
- * when its record got lost on the way, or the leadership ended before the answer.
+ * Tracks the requests that are waiting for an answer from this coordinator, and the records that they wait for. Answers
+ * a request with {@code OUTCOME_UNKNOWN} if its proposal fails, or if the leadership ends before the answer.
  */
 final class OpenRequests {
-    private static final String REPEAT = "; look at the status before repeating the request";
+    private static final String REPEAT = "; check `slotkeeper status` before you repeat the request";
 
     private final Set<Long> open = new LinkedHashSet<>();
     private final Map<String, Awaited> awaited = new HashMap<>();
 
-    /** A request whose record is on its way, and what follows once it is applied. */
+    /** A request whose record is being committed, and the callback to run when the record is applied. */
     private record Awaited(long requestId, Consumer<ApplyOutcome> then) {}
 
     void opened(long requestId) {
@@ -47,7 +47,10 @@ final class OpenRequests {
         }
     }
 
-    /** The answer to whoever waited for a record that did not get through, or perhaps did. */
+    /**
+     * Returns the answer for the request that was waiting for a failed proposal, if any. The record may still have been
+     * committed.
+     */
     List<Effect.Answer> failed(SlotMapRecord record, String why) {
         Awaited request = awaited.remove(record.subject());
         return request == null
@@ -55,16 +58,16 @@ final class OpenRequests {
                 : List.of(refusal(
                         request.requestId,
                         RefusalCode.OUTCOME_UNKNOWN,
-                        "the request may or may not be committed (" + why + ")" + REPEAT));
+                        "the request may or may not have been committed (" + why + ")" + REPEAT));
     }
 
-    /** The answers to all who wait still. */
+    /** Returns the answers for all requests that are still pending when the leadership ends. */
     List<Effect.Answer> abandoned() {
         return open.stream()
                 .map(requestId -> refusal(
                         requestId,
                         RefusalCode.OUTCOME_UNKNOWN,
-                        "this coordinator lost the leadership, and the next leader finishes or undoes what was begun"
+                        "this coordinator lost the leadership; the next leader will complete or roll back any change in progress"
                                 + REPEAT))
                 .toList();
     }

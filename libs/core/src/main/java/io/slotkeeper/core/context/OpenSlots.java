@@ -14,11 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What nodes may or must believe about slots on their way, according to the log. Pure. */
+/**
+ * Derives from the Raft log which slots are being migrated, and which IMPORTING or MIGRATING state the nodes need for
+ * them. All methods are pure functions.
+ */
 public final class OpenSlots {
     private OpenSlots() {}
 
-    /** The slots that a live operation moves, or has moved without all nodes knowing yet: no business of anybody else. */
+    /**
+     * Returns the slots that a running operation is migrating, or has migrated without all nodes knowing the new owner
+     * yet. No other component may change these slots.
+     */
     public static SlotSet underMigration(ClusterState state) {
         return state.operations()
                 .windows()
@@ -26,7 +32,10 @@ public final class OpenSlots {
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** Of these the slots whose owner is not settled before a shard's own nodes have been asked, or told. */
+    /**
+     * Returns the migrating slots that concern a shard: those from or to the shard, and those of any atomic migration.
+     * Their owner is not settled until the nodes have been queried or updated.
+     */
     public static SlotSet underMigrationOf(ClusterState state, String shard) {
         return state.operations()
                 .windows()
@@ -38,11 +47,11 @@ public final class OpenSlots {
     }
 
     /**
-     * The marks that a new primary of a shard must have from its first moment on.
+     * Returns the slot states that a new primary of the shard must have from the moment of its promotion.
      *
-     * <p>The source redirects clients to the keys that have left it only while it holds the mark; the target serves them only
-     * while it holds its own. Slots that were handed over must not be claimed by the old owner's successor: with its
-     * higher config epoch it would take them from the new owner, and that deletes the keys.
+     * <p>The source redirects clients to migrated keys only while the slot is MIGRATING. The target serves those keys
+     * only while the slot is IMPORTING. The successor of a source must not claim slots that were already handed over:
+     * its higher config epoch would take them from the new owner, which would then delete their keys.
      *
      * @param candidate the new primary
      */
@@ -53,7 +62,7 @@ public final class OpenSlots {
         return marks;
     }
 
-    /** The marks by which a target imports each window that has any of these slots. */
+    /** Returns the target's IMPORTING state for each batch that contains any of the given slots. */
     public static Stream<SlotMark> importsOf(ClusterState state, SlotSet slots) {
         return state.operations()
                 .windows()
@@ -71,11 +80,12 @@ public final class OpenSlots {
         }
         String other = source ? move.to() : move.from();
         if (window.state() == MoveWindow.State.ATOMIC) {
-            // Nobody is promoted before the nodes have said who owns the slots.
+            // During an atomic migration, no replica is promoted until the nodes have reported which of them owns the
+            // slots.
             return Optional.empty();
         }
         if (source && window.isOpen() && window.state().isCopy()) {
-            // It has all keys, and sends nobody away.
+            // During a bulk copy the source still has all keys, and redirects no clients.
             return Optional.empty();
         }
         SlotMark.Kind kind =

@@ -9,20 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Silence of a shard's agents means as little for as long as the lease of its primary has grown. Worked out for the agent that is asked about:
- * when a large cluster is short of processors, the leases of all its shards change one after the other.
+ * Scales an agent's silence timeout by the same factor by which its shard's lease has grown. The factor is computed on
+ * demand for one agent, because the leases of all shards change one after the other when a large cluster is short of
+ * CPU.
  */
 final class Patience {
     private final long usualLeaseMillis;
     private final Map<String, List<String>> shardsByAgent = new HashMap<>();
-    /** Of the map that those are of. */
+    /** The slot map version from which {@link #shardsByAgent} was built. */
     private long indexedVersion = -1;
 
     Patience(long usualLeaseMillis) {
         this.usualLeaseMillis = usualLeaseMillis;
     }
 
-    /** How many times as long as usual an agent may be silent; 1 or more. */
+    /** Returns the factor by which the agent's silence timeout is multiplied; at least 1. */
     long times(String agent, ClusterState state) {
         if (state.maintenance().leases().isEmpty()) {
             return 1;

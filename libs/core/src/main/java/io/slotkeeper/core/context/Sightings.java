@@ -13,21 +13,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Who was found at the addresses of nodes, by this coordinator and by the agents of others. Any answer could be a stranger's, who got the
- * address of a node that is lost:
+ * Stores the results of probes of node addresses, made by this coordinator and by other nodes' agents. An answer does
+ * not prove that the node is up, because another server may have taken over the address of a lost node:
  *
  * <pre>
- * it says that it is the node                                    it is there
- * it says that it is another, or is no such server               it is not there
- * it does not say who it is (a password, a certificate), and
- *     the node that looks has had no connection to the other
- *     one for {@link #STRANGER_AFTER_MILLIS}, and neither has any other that looks    it is not there
- *     else                                                       it is there
+ * the server at the address                                     the node counts as
+ * returns the node's ID                                         reachable
+ * returns another ID, or is not a Redis Cluster node            unreachable
+ * does not identify itself (it needs a password or certificate)
+ *     and no probing node has had a connection to the node      unreachable
+ *     for {@link #STRANGER_AFTER_MILLIS}
+ *     otherwise                                                 reachable
  * </pre>
  */
 final class Sightings {
     private static final long COUNTS_FOR_MILLIS = 2000;
-    /** A node that has just come back has its connections to the others by then. */
+    /** A restarted node reconnects to the other nodes within this time. */
     private static final long STRANGER_AFTER_MILLIS = 5000;
 
     private final Map<NodeId, Probe> probes = new HashMap<>();
@@ -38,9 +39,10 @@ final class Sightings {
     private record Probe(Presence found, long atNanos) {}
 
     /**
-     * What an agent found when it was asked to look at another node.
+     * The result of an agent's probe of another node.
      *
-     * @param apartSince since when its own node has had no connection to that one although somebody answers there
+     * @param apartSince since when the agent's own node has had no connection to the probed node, although a server
+     *     answers at its address
      */
     private record Sighting(Presence found, long atNanos, OptionalLong apartSince) {
         boolean isRecent(Moment now) {
@@ -53,15 +55,15 @@ final class Sightings {
         }
     }
 
-    /** This coordinator has asked. */
+    /** Records the result of this coordinator's own probe. */
     void probed(NodeId node, Presence found, Moment now) {
         probes.put(node, new Probe(found, now.nanos()));
     }
 
     /**
-     * An agent has asked.
+     * Records the result of an agent's probe.
      *
-     * @param view what its own node last said
+     * @param view the last reported state of the agent's own node
      */
     void looked(NodeId from, NodeId to, Presence found, Optional<NodeView> view, Moment now) {
         boolean apart = found == Presence.SOMEBODY
@@ -74,7 +76,7 @@ final class Sightings {
         sightings.put(new Direction(from, to), new Sighting(found, now.nanos(), since));
     }
 
-    /** Whether an agent found a node when it was asked; absent while that is not known. */
+    /** Returns whether the agent of one node has reached another node. Empty if there is no recent result. */
     Optional<Boolean> sees(NodeId from, NodeId to, Moment now) {
         return Optional.ofNullable(sightings.get(new Direction(from, to)))
                 .filter(sighting -> sighting.isRecent(now))
@@ -82,8 +84,9 @@ final class Sightings {
     }
 
     /**
-     * Whether this coordinator found a node; absent while that is not known. It has neither password nor certificate: who does not tell it
-     * its name is who the agents of the shard's other nodes take it for.
+     * Returns whether this coordinator has reached a node. Empty if there is no recent result. The coordinator has
+     * neither password nor client certificate, so a server may answer without identifying itself. In that case the
+     * probes of the shard's other agents decide.
      */
     Optional<Boolean> isReachable(NodeId node, SlotMap map, Moment now) {
         return Optional.ofNullable(probes.get(node))
@@ -93,7 +96,7 @@ final class Sightings {
                         : probe.found == Presence.ITSELF);
     }
 
-    /** Whether this coordinator found a server there that says it is another one. */
+    /** Returns whether this coordinator has recently found a different server at the node's address. */
     boolean isUsurped(NodeId node, Moment now) {
         return Optional.ofNullable(probes.get(node))
                 .filter(probe -> now.millisSince(probe.atNanos) <= COUNTS_FOR_MILLIS)

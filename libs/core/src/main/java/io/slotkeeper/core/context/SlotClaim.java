@@ -8,10 +8,11 @@ import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
 /**
- * One row of the {@link ClaimTable}: a node claims slots of its shard. A silent node counts with its last heartbeat.
+ * One row of the {@link ClaimTable}: a node's claim to slots of its shard. For a silent node, its last report counts.
  *
- * @param canWin whether the claimant is a replica in the slot map whose config epoch is not below the primary's, so that gossip could demote the
- *     primary. A promoted replica counts on from the epochs that it has received, and may have missed that of a short-lived primary
+ * @param canWin whether the claimant is a replica in the slot map and its config epoch is at least the primary's, so
+ *     that gossip could demote the primary. This can happen because a promoted replica increments the highest epoch
+ *     that it knows, and may have missed the epoch of a short-lived primary
  */
 public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolean canWin) {
     /** How the claim relates to the slot map. */
@@ -22,7 +23,7 @@ public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolea
         UNAVAILABLE,
         /** The claimant is a former primary that may be running, so its epoch can rise at any moment. */
         STALE_RUNNING,
-        /** The claimant is a former primary whose process is gone. It claims the slots again when it restarts. */
+        /** The claimant is a former primary whose process is down. It claims the slots again when it restarts. */
         STALE_STOPPED
     }
 
@@ -43,7 +44,7 @@ public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolea
         return Optional.of(new SlotClaim(node.id(), epoch, status, epoch >= ClaimTable.epochOf(shard.primary())));
     }
 
-    /** Whether a node of the shard claimed its slots in its last heartbeat, and is not known to be gone. */
+    /** Returns whether the node claimed slots of its shard in its last report, and is not known to be down. */
     public static boolean mayBeLive(ShardView shard, NodeSight node) {
         return !node.isGone() && of(shard, node).isPresent();
     }

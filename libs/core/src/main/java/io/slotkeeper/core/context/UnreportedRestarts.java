@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Uses this coordinator's probes to notice that a node restarts while its agent is down. */
+/** Uses this coordinator's probes to detect that a node has restarted while its agent is down. */
 final class UnreportedRestarts {
     private final Map<NodeId, Run> runs = new HashMap<>();
     private final Map<NodeId, Long> unansweredNanos = new HashMap<>();
@@ -25,7 +25,9 @@ final class UnreportedRestarts {
         }
     }
 
-    /** Probes that are older than the heartbeat do not count. */
+    /**
+     * Returns whether the node has restarted since the heartbeat. Probes that are older than the heartbeat are ignored.
+     */
     Continuity since(AgentSession heartbeat, NodeId node) {
         Run run = runs.get(node);
         Optional<NodeView> reported = heartbeat.report().view();

@@ -18,23 +18,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The brain of a coordinator: {@code (state, event, now) → effects}. Deterministic; reads no clock and does no I/O. Every
- * coordinator runs one and feeds it the reports of all agents, so that a new leader is warm; only a leader decides.
+ * The decision logic of a coordinator: {@code (state, event, now) → effects}. The loop is deterministic, reads no clock
+ * and does no I/O. Only the leader makes decisions. Followers run the loop too and receive all heartbeats, so that a
+ * new leader can act at once.
  *
  * <pre>
- * event                what happens
- * Tick                 every shard: analyse, decide, repair; form the cluster; keep paths warm (a follower: only that);
- *                      begin to renew leases. While nothing happens only the last two: {@link Quiet}
- * HeartbeatReceived    detector; register the node; the reporter's shard: analyse, decide, repair
- * RecordApplied        state; a PRIMARY_ELECTED starts a promotion, an end of an election answers its request
- * ReplyReceived        the part that sent the command goes on
- * LeadershipConfirmed  grant leases for the heartbeats that had arrived before
- * Requested            check, then propose what was asked for, and answer when it is applied; a follower: refuse
- * LeadershipGained     a new {@link Leadership}: initialise an empty log; go on with open elections; every shard: analyse, decide, repair
- * LeadershipLost       drop it with all it knew, answer open requests with OUTCOME_UNKNOWN
+ * event                action
+ * Tick                 analyse, decide and repair every shard; form the cluster; keep the failover path warm;
+ *                      start a lease renewal round. An idle leader does only the last two on most ticks
+ *                      (see {@link Quiet}). A follower only keeps its connections to the agents warm
+ * HeartbeatReceived    update the failure detector; register the node; analyse, decide and repair its shard
+ * RecordApplied        update the state; PRIMARY_ELECTED starts a promotion, and the end of an election
+ *                      answers its request
+ * ReplyReceived        run the callback of the command
+ * LeadershipConfirmed  grant leases for the heartbeats that arrived before the round began
+ * Requested            validate the request, propose its record, and answer when the record is applied.
+ *                      A follower refuses the request
+ * LeadershipGained     create a {@link Leadership}, which initialises an empty log, resumes open elections
+ *                      and checks every shard
+ * LeadershipLost       drop the Leadership with all its state; answer pending requests with OUTCOME_UNKNOWN
  * </pre>
  *
- * <p>Not thread-safe: one context owns it.
+ * <p>This class is not thread-safe. All calls must come from one event loop.
  */
 public final class ControlLoop {
     private LoopContext context;
@@ -46,20 +51,20 @@ public final class ControlLoop {
         following = new Following(context);
     }
 
-    /** Takes in one event and returns what is to be done, in order. */
+    /** Processes one event and returns the effects to perform, in order. */
     public List<Effect> step(ControlEvent event, Moment now) {
         context.begin(now);
         dispatch(event);
         return context.takeEffects();
     }
 
-    /** How the cluster is doing, according to this coordinator's own view. */
+    /** Returns the status of the cluster, as this coordinator sees it. */
     public ClusterOverview overview(Moment now) {
         context.begin(now);
         return leadership.map(Leadership::overview).orElseGet(following::overview);
     }
 
-    /** How the current operation gets on; empty when there is none. */
+    /** Returns the progress of the current operation; empty if no operation is running. */
     public Optional<LiveProgress> progress(Moment now) {
         context.begin(now);
         return leadership.map(Leadership::progress).orElseGet(following::progress);
@@ -99,7 +104,7 @@ public final class ControlLoop {
         }
     }
 
-    /** The event is about who leads. */
+    /** Handles the events that concern the leadership. */
     private void dispatchLeadership(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipConfirmed confirmed) {
             context.readableLevel(confirmed.featureLevel());
@@ -117,7 +122,7 @@ public final class ControlLoop {
             context = context.next(false, context.term());
             following = new Following(context);
         } else {
-            throw new IllegalArgumentException("no part of the control loop takes " + event);
+            throw new IllegalArgumentException("the control loop has no handler for " + event);
         }
     }
 
@@ -136,7 +141,10 @@ public final class ControlLoop {
         leadership.ifPresent(leader -> leader.heard(report, hearing, news));
     }
 
-    /** Whether a report says anything else than the one before; a follower does not care. */
+    /**
+     * Returns whether a report differs from the agent's previous one, and if so marks the leader as active. Always
+     * returns false on a follower.
+     */
     private boolean noticeNews(AgentReport report) {
         boolean news = leadership.isPresent()
                 && context.detector()
@@ -158,7 +166,7 @@ public final class ControlLoop {
                 () -> following.applied(applied.record()));
     }
 
-    /** The replicated state that the loop last heard of. */
+    /** Returns the latest replicated state that the loop has received. */
     public ClusterState state() {
         return context.state();
     }

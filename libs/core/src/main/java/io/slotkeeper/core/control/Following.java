@@ -11,7 +11,10 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
 import java.util.Optional;
 
-/** The time in which another coordinator leads: this one listens, describes, and keeps its ways to the agents open. */
+/**
+ * The follower role of the control loop. A follower reports the cluster status, refuses requests, and keeps its
+ * connections to the agents warm.
+ */
 final class Following {
     private final LoopContext context;
     private final Standby standby;
@@ -35,7 +38,7 @@ final class Following {
     }
 
     void requested(long id) {
-        context.refuse(id, RefusalCode.NOT_LEADER, "this coordinator does not lead; ask the leader");
+        context.refuse(id, RefusalCode.NOT_LEADER, "this coordinator is not the leader; send the request to the leader");
     }
 
     Optional<LiveProgress> progress() {

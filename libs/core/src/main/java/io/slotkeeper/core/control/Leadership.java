@@ -58,8 +58,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One leadership: the parts that decide, and all that they know beyond the log. Made when this coordinator begins to lead and dropped
- * when it stops, so that nothing outlives it; the next leader has the log and the reports of the agents, and needs no more.
+ * The leader role of the control loop: all components that make decisions, with their in-memory state. An instance is
+ * created when this coordinator becomes the leader and dropped when it steps down, so no state survives a leadership.
+ * The next leader needs only the Raft log and the agents' heartbeats.
  */
 final class Leadership {
     private final LoopContext context;
@@ -92,7 +93,11 @@ final class Leadership {
     private final Quiet quiet;
     private final Warmth warmth;
 
-    /** @param freshClusterId to be the cluster's id if it has none yet */
+    /**
+     * Creates the components of a new leadership.
+     *
+     * @param freshClusterId the ID to assign if the cluster has none yet
+     */
     Leadership(LoopContext context, String freshClusterId) {
         this.context = context;
         this.freshClusterId = freshClusterId;
@@ -126,7 +131,7 @@ final class Leadership {
         warmth = new Warmth(context, quiet);
     }
 
-    /** Initialises an empty log, or goes on with what the last leader began. */
+    /** Initialises an empty Raft log, or resumes the work of the previous leader. */
     void begin() {
         leases.tick();
         pauses.begin();
@@ -137,11 +142,11 @@ final class Leadership {
         context.propose(new LeaderPresent(context.term()));
         registration.compareSettings();
         promotions.resumeAll();
-        // Who died together with the predecessor has waited long enough.
+        // Check all shards now: a primary may have failed together with the previous leader.
         context.state().map().shards().forEach(this::attendTo);
     }
 
-    /** Makes the first record of the log; again when the proposal did not get through. */
+    /** Proposes the first record of the Raft log. Called again on each tick until the record is committed. */
     private void initialize() {
         context.propose(new ClusterInitialized(
                 freshClusterId, context.options().wanted(), context.now().epochMillis()));
@@ -172,7 +177,7 @@ final class Leadership {
         adoption.tick();
         pauses.tick();
         if (context.inCharge()) {
-            // Somebody asked for their removal.
+            // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
             retiredNodes.tick();
             slotRepairs.tick();
         }
@@ -181,7 +186,7 @@ final class Leadership {
         }
     }
 
-    /** Something has happened that the next ticks have to look at. */
+    /** Records activity, so that the next ticks check the whole cluster. */
     void stirred() {
         quiet.stir();
     }
@@ -192,7 +197,7 @@ final class Leadership {
         }
     }
 
-    /** Acts on the optional sections of a heartbeat. */
+    /** Processes the optional sections of a heartbeat. */
     void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         heartbeat
                 .note()
@@ -204,9 +209,10 @@ final class Leadership {
     }
 
     /**
-     * An agent reported.
+     * Processes the node report of a heartbeat.
      *
-     * @param news whether it says something new; a shard where no promotion may be waiting is looked at with the next tick otherwise
+     * @param news whether the report differs from the previous one. An unchanged report triggers a check of its shard
+     *     only if a promotion may be waiting there; otherwise the next tick checks the shard
      */
     void heard(AgentReport report, FailureDetector.Hearing hearing, boolean news) {
         if (!context.state().initialized()) {
@@ -228,13 +234,19 @@ final class Leadership {
         return shard.state() == ShardState.ACTIVE && !isUndecided(shard);
     }
 
-    /** Servers move slots from or to the shard by themselves, and have not said yet who owns them. */
+    /**
+     * Returns whether an atomic slot migration from or to the shard is running, and the servers have not yet reported
+     * which of them owns the slots.
+     */
     private boolean isUndecided(Shard shard) {
         Operations known = context.state().operations();
         return known.hasLive() && known.undecided().contains(shard.id());
     }
 
-    /** The node that a report is about; the registered one when the node has not answered this agent process yet. */
+    /**
+     * Returns the node that a report describes. Falls back to the agent's registered node if the node has not answered
+     * this agent process yet.
+     */
     private Optional<NodeId> nodeOf(AgentReport report) {
         return report.view()
                 .map(NodeView::id)
@@ -256,15 +268,15 @@ final class Leadership {
         watchedRepairs.attendTo(shard);
         formation.attendTo(shard);
         if (isUndecided(shard)) {
-            // An election may be waiting for the end of a move.
+            // An election may be waiting for the end of an atomic slot migration.
             migrations.attend();
         }
     }
 
     /**
-     * A record was applied.
+     * Passes an applied record to all components.
      *
-     * @param before the state without it
+     * @param before the state before the record
      */
     void applied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
         if (!(record instanceof LeaderPresent)) {
@@ -282,12 +294,14 @@ final class Leadership {
         pauses.applied(record);
         formation.applied();
         if (record instanceof ReplicasRequired required) {
-            // Writes may be refused until the primary hears of it.
+            // Reconcile at once: the primary may reject writes until it receives the new setting.
             context.state().map().shard(required.shard()).ifPresent(this::attendTo);
         }
     }
 
-    /** Elections that had to wait until the nodes said who owns which slots. */
+    /**
+     * Reconciles the shards whose atomic slot migration has just been decided. Their elections had to wait for that.
+     */
     private void attendToDecided(ClusterState before) {
         Set<String> undecided = before.operations().undecided();
         undecided.removeAll(context.state().operations().undecided());
@@ -317,7 +331,7 @@ final class Leadership {
         }
     }
 
-    /** A majority has confirmed the leadership, or has not. */
+    /** Handles a round in which a quorum has confirmed the leadership. */
     void confirmed(long round) {
         leases.confirmed(round);
         promotions.leadershipConfirmed();

@@ -7,15 +7,18 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
 
 /**
- * Whether a leader may leave the cluster alone for a tick. While nothing happens, to find that out ten times a second would be a large part of its work.
+ * Decides whether an idle leader may skip the cluster check on a tick. Checking an idle cluster ten times a second
+ * would account for much of the leader's CPU usage.
  *
  * <pre>
- * a report with news, a record, a request                     not quiet for {@link #AFTER_MILLIS}
- * an agent is silent, a shard is not well, an operation runs  the same, from the last time that it was seen
- * quiet                                                       the cluster is looked at every {@link #LOOK_MILLIS}
+ * situation                                                     result
+ * a changed node report, an applied record, or a request        not idle for {@link #AFTER_MILLIS}
+ * a silent agent, an unhealthy shard, or a running operation    the same, from the last check that found it
+ * idle                                                          one check every {@link #LOOK_MILLIS}
  * </pre>
  *
- * So only what has waited for seconds can come late, by the time between two looks. Belongs to one leadership.
+ * <p>Only actions that have already waited for several seconds can therefore be delayed, and by at most one check
+ * interval. An instance belongs to one leadership.
  */
 final class Quiet {
     static final long AFTER_MILLIS = 5000;
@@ -31,17 +34,17 @@ final class Quiet {
         this.lookedNanos = stirredNanos;
     }
 
-    /** Something has happened. */
+    /** Records activity, which ends the idle state. */
     void stir() {
         stirredNanos = context.now().nanos();
     }
 
-    /** Nothing has for a while. */
+    /** Returns whether there has been no activity for {@link #AFTER_MILLIS}. */
     boolean holds() {
         return context.now().millisSince(stirredNanos) >= AFTER_MILLIS;
     }
 
-    /** To be asked at every tick: whether this one has to look at the cluster. */
+    /** Returns whether this tick must check the cluster, and if so records the check. Must be called on every tick. */
     boolean isLookDue() {
         if (holds() && context.now().millisSince(lookedNanos) < LOOK_MILLIS && areAllHeard()) {
             return false;

@@ -11,12 +11,12 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.List;
 
 /**
- * What a follower does to be a quick leader if it becomes one: twice a second it asks one agent, in turn, to report. That
- * finds and connects its way to every agent, which it would otherwise do for the first time in the middle of a failover,
- * and from maps that the dead leader may have held.
+ * Prepares a follower to act quickly if it becomes the leader. Twice a second, the follower requests a report from the
+ * next agent in turn, which resolves the agent's address and opens the connection. Otherwise a new leader would do this
+ * for the first time in the middle of a failover, using distributed maps that the failed leader may have held.
  *
- * <p>The order carries the term of the leader that is known from the log. Agents obey it as they obey that leader, and it
- * changes nothing.
+ * <p>The command carries the current leader's term from the Raft log. Agents therefore accept it, and it changes
+ * nothing.
  */
 final class Standby {
     private static final long EVERY_MILLIS = 500;
@@ -30,7 +30,7 @@ final class Standby {
         this.context = context;
     }
 
-    /** A record was applied; a leader's sign of life names its term. */
+    /** Learns the leader's term from a {@link LeaderPresent} record. */
     void applied(SlotMapRecord record) {
         if (record instanceof LeaderPresent present) {
             context.heardOfTerm(present.term());
@@ -46,7 +46,8 @@ final class Standby {
             return;
         }
         lastNanos = context.now().nanos();
-        // What it says of the cluster is to be right too: a node whose agent alone is silent may serve.
+        // Probe primaries with silent agents, so that a follower's status is correct too: such a node may still be
+        // serving.
         context.state().map().shards().stream()
                 .map(shard -> context.sight(shard.primary()))
                 .filter(NodeSight::agentLost)
@@ -56,6 +57,6 @@ final class Standby {
                 nodes.get(turn), "", 0, new Order.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, Standby::ignoreOutcome);
     }
 
-    /** Its report was heard already; a silent agent is the leader's business. */
+    /** Does nothing: the loop has already processed the report in the reply, and the leader handles silent agents. */
     private static void ignoreOutcome(CommandOutcome outcome) {}
 }

@@ -10,17 +10,18 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.List;
 
 /**
- * Exercises the paths that a failover takes, the commit and the command to an agent, so that they are compiled, cached
- * and connected when they are needed: an idle path is many times slower.
+ * Exercises the two code paths of a failover, the Raft commit and the agent command. This keeps them JIT-compiled,
+ * cached and connected; a cold path is many times slower.
  *
  * <pre>
- * a new leader    commits and asks again and again, each time when the time before has ended, for warmUpRounds times
- * from then on    once every {@link #EVERY_MILLIS}, the agents in turn
- * when quiet      once every {@link #WHEN_QUIET_MILLIS}
+ * phase           commits and report requests
+ * new leader      back to back, warmUpRounds times
+ * afterwards      once every {@link #EVERY_MILLIS}, to each agent in turn
+ * idle cluster    once every {@link #WHEN_QUIET_MILLIS}
  * </pre>
  *
- * What took longer than {@link #BUSY_MILLIS} is repeated with the next tick only: on a busy machine leases need the processor more.
- * While a primary is being elected nothing is exercised: the election would wait for it.
+ * <p>If a round takes longer than {@link #BUSY_MILLIS}, the next round waits for the next tick, because lease renewals
+ * need the CPU more on a busy machine. No round starts during an election, because it would delay the election.
  */
 final class Warmth {
     private static final long TIMEOUT_MILLIS = 1000;

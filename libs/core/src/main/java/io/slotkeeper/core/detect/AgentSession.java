@@ -6,17 +6,18 @@ import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
 /**
- * The newest report of an agent process.
+ * The latest node report of an agent process.
  *
- * @param report what it said
- * @param heardNanos when it arrived, on this coordinator's monotonic clock
- * @param processSinceNanos when this coordinator first heard of the node's process of which the report speaks
- * @param departed Hazelcast found the agent's process gone after that report
- * @param former what the node said last as another process, or in another role, unless it has left its cluster since
+ * @param report the report
+ * @param heardNanos when the report arrived, on this coordinator's monotonic clock
+ * @param processSinceNanos when this coordinator received the first report on the node's current process
+ * @param departed whether Hazelcast has detected since the report that the agent process has left
+ * @param former the node's last reported state before its latest restart or role change; empty if the node has been
+ *     reset since
  */
 public record AgentSession(
         AgentReport report, long heardNanos, long processSinceNanos, boolean departed, Optional<NodeView> former) {
-    /** Of a node that was never heard to be anything else. */
+    /** Creates a session for a node with no known earlier process or role. */
     public AgentSession(AgentReport report, long heardNanos, long processSinceNanos, boolean departed) {
         this(report, heardNanos, processSinceNanos, departed, Optional.empty());
     }
@@ -25,13 +26,16 @@ public record AgentSession(
         return new AgentSession(report, heardNanos, processSinceNanos, true, former);
     }
 
-    /** Another process has spoken in the agent's name: the one that reported may be gone, and its lease with it. */
+    /**
+     * Returns this session after another process has reported under the same agent name. The original process may be
+     * down, and would then no longer enforce the lease.
+     */
     AgentSession asDoubted() {
         return new AgentSession(
                 report.with(report.guarding().doubted()), heardNanos, processSinceNanos, departed, former);
     }
 
-    /** The session as it goes on with another report. */
+    /** Returns this session updated with a newer report. */
     AgentSession heard(AgentReport newer, long nanos) {
         boolean same = runId(newer).equals(runId(report));
         boolean goesOn = same && role(newer).equals(role(report));
@@ -40,7 +44,10 @@ public record AgentSession(
                 newer, nanos, same ? processSinceNanos : nanos, false, before.filter(view -> !isReset(newer, view)));
     }
 
-    /** The node has left its cluster. One that has lost its files knows nobody either, but has another id. */
+    /**
+     * Returns whether the node has left its cluster with {@code CLUSTER RESET}. A node that has lost its files also
+     * knows no other node, but has a new node ID.
+     */
     private static boolean isReset(AgentReport report, NodeView before) {
         return report.view()
                 .filter(view -> view.knownNodes() == 1
@@ -57,7 +64,7 @@ public record AgentSession(
         return report.view().map(NodeView::role);
     }
 
-    /** Whether the report comes from the same agent process. */
+    /** Returns whether the other report comes from the same agent process. */
     public boolean speaks(AgentReport other) {
         return report.identity().instance().equals(other.identity().instance());
     }

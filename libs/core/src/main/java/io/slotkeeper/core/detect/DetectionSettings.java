@@ -1,16 +1,17 @@
 package io.slotkeeper.core.detect;
 
 /**
- * When silence means something.
+ * The timeouts of the failure detector.
  *
- * @param silenceAfterMillis an agent that has not reported for so long is lost, 300 to 60000
- * @param graceMillis a new leader waits so long for an agent it has never heard of before it calls it lost, 0 to 600000
+ * @param silenceAfterMillis the time without a heartbeat after which an agent counts as lost, 300 to 60000
+ * @param graceMillis how long a new leader waits for an agent's first heartbeat before the agent counts as lost, 0 to
+ *     600000
  */
 public record DetectionSettings(long silenceAfterMillis, long graceMillis) {
     public DetectionSettings {
         if (silenceAfterMillis < 300 || silenceAfterMillis > 60_000) {
             throw new IllegalArgumentException("silence-after is " + silenceAfterMillis
-                    + " ms; it must be 300 to 60000 ms, three heartbeats at least");
+                    + " ms; it must be 300 to 60000 ms, so that it covers at least three heartbeats");
         }
         if (graceMillis < 0 || graceMillis > 600_000) {
             throw new IllegalArgumentException("grace is " + graceMillis + " ms; it must be 0 to 600000 ms");

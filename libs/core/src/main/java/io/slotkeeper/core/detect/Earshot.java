@@ -5,26 +5,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether another coordinator had better lead. A leader that reaches its followers keeps its term, also when its way to the agents is broken; it
- * would then see every host as silent, and fail nothing over. So one that hears less than half of the agents gives way to one that has heard most of
- * them in {@link #ROUNDS} rounds in a row. Belongs to one coordinator.
+ * Decides whether a leader with poor connectivity to the agents should transfer the leadership. A Raft leader keeps its
+ * term as long as it reaches its followers, even if it cannot reach the agents. It would then see all hosts as silent
+ * and perform no failovers.
+ *
+ * <p>A leader that receives heartbeats from fewer than half of the agents therefore steps down in favour of a
+ * coordinator that has received them from more than half for {@link #ROUNDS} consecutive rounds. An instance belongs to
+ * one coordinator.
  */
 public final class Earshot {
-    /** Agents find a coordinator within a second, and one that was not run has caught up by then. */
+    /**
+     * Long enough for agents to find a coordinator, which takes up to a second, and for a stalled coordinator to catch
+     * up.
+     */
     static final int ROUNDS = 5;
 
     private final Map<String, Integer> better = new HashMap<>();
 
-    /** Whether a leader that hears so many of all agents is to ask the others. */
+    /** Returns whether a leader that receives heartbeats from this many agents should query the other coordinators. */
     public static boolean isPoor(int heard, int agents) {
         return 2 * heard < agents;
     }
 
     /**
-     * Takes in one round, of about a second.
+     * Processes one round. Rounds are about a second apart.
      *
-     * @param others how many agents each other coordinator hears; empty for a round in which nobody was asked
-     * @return who is to lead from now on
+     * @param others the number of agents from which each other coordinator receives heartbeats; empty if no coordinator
+     *     was queried in this round
+     * @return the coordinator to transfer the leadership to, if any
      */
     public Optional<String> round(Map<String, Integer> others, int agents) {
         better.keySet().retainAll(others.keySet());

@@ -9,32 +9,38 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Remembers the newest report of every agent and tells who is silent. Soft state: it is never replicated, and every
- * coordinator has its own. Not thread-safe; belongs to one control loop.
+ * Stores the latest node report of every agent, and detects agents that have stopped sending heartbeats. This state is
+ * never replicated; each coordinator has its own. An instance belongs to one control loop and is not thread-safe.
  *
- * <p>Two processes with one agent name: the one that was there first keeps the name for as long as it reports. A new
- * process takes the name over once the former has been silent for {@link #TAKE_OVER_AFTER_MILLIS}, so that an agent may
- * be restarted; if the former goes on reporting, the new process is an {@link Hearing#IMPOSTOR}. A report that the former sent
- * before its end may arrive late, and proves nothing: the new one would be sent away and the node be left without an agent.
+ * <p>If two processes use the same agent name, the first process keeps the name as long as it sends heartbeats. The new
+ * process takes over the name after the first has been silent for {@link #TAKE_OVER_AFTER_MILLIS}, which allows an
+ * agent to restart. If the first process keeps sending heartbeats, the new process is an {@link Hearing#IMPOSTOR}.
+ *
+ * <p>A heartbeat that the first process sent before it exited can arrive late, and must not count as proof of life.
+ * Otherwise the new process would be dismissed, and the node would be left without an agent.
  */
 public final class FailureDetector {
-    /** How long the former process of an agent must be silent before a new one takes its name over: two reports may be missed. */
+    /**
+     * How long an agent process must be silent before a new process takes over its name. Allows for two missed
+     * heartbeats.
+     */
     static final long TAKE_OVER_AFTER_MILLIS = 700;
 
-    /** How late a report may be without being taken for one of a process that lives. */
+    /** The longest delay of a heartbeat that is not mistaken for proof that its sender is still alive. */
     static final long LATE_MILLIS = 1000;
 
     private final DetectionSettings settings;
     private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
-    /** By agent: how many times as long as usual its silence means nothing. */
+    /** Returns the factor by which an agent's silence timeout is multiplied. */
     private ToLongFunction<String> patience = agent -> 1;
 
     /**
-     * A second process under a name.
+     * A second process that uses an agent's name.
      *
-     * @param provenFromNanos what the first one sends after this, on its own clock, was sent after the second had come
-     * @param incumbentAlive whether it has
+     * @param provenFromNanos a time on the first process's clock; any report sent after it was certainly sent after the
+     *     second process appeared
+     * @param incumbentAlive whether the first process has sent such a report
      */
     private record Contender(String instance, long provenFromNanos, boolean incumbentAlive) {
         static Contender against(AgentSession incumbent, String instance, Moment now) {
@@ -48,13 +54,13 @@ public final class FailureDetector {
         }
     }
 
-    /** What to make of a report. */
+    /** The detector's verdict on a report. */
     public enum Hearing {
-        /** It is the newest word of its agent. */
+        /** The report is the latest one of its agent. */
         ACCEPTED,
-        /** It is older than what is known, or its process has to wait for the name. */
+        /** The report is outdated, or its process must wait until the agent name is free. */
         IGNORED,
-        /** Another living process has the same agent name: send this one away. */
+        /** Another live process has the same agent name, so the sender must be dismissed. */
         IMPOSTOR
     }
 
@@ -62,7 +68,7 @@ public final class FailureDetector {
         this.settings = settings;
     }
 
-    /** Takes in a report. */
+    /** Processes a report and returns the verdict on it. */
     public Hearing heard(AgentReport report, Moment now) {
         String name = report.identity().name();
         AgentSession known = sessions.get(name);
@@ -101,27 +107,30 @@ public final class FailureDetector {
         return contender.incumbentAlive ? Hearing.IMPOSTOR : Hearing.IGNORED;
     }
 
-    /** Where processors are scarce, reports come late. Takes the place of what was said before. */
+    /**
+     * Sets the factor by which each agent's silence timeout is multiplied, replacing the previous factors. Heartbeats
+     * arrive late on hosts that are short of CPU.
+     */
     public void waitLonger(ToLongFunction<String> timesByAgent) {
         patience = timesByAgent;
     }
 
-    /** Hazelcast says that the agent's process has left. Its next report, if any, revokes this. */
+    /** Records that Hazelcast has seen the agent process leave. The agent's next report, if any, clears this state. */
     public void departed(String agent) {
         sessions.computeIfPresent(agent, (name, session) -> session.asDeparted());
     }
 
-    /** The newest report of an agent, however old. */
+    /** Returns the agent's latest session, however old it is. */
     public Optional<AgentSession> session(String agent) {
         return Optional.ofNullable(sessions.get(agent));
     }
 
-    /** All sessions, in the order in which the agents were first heard. */
+    /** Returns all sessions, in the order of the agents' first heartbeats. */
     public Collection<AgentSession> sessions() {
         return sessions.values();
     }
 
-    /** Whether an agent reports. */
+    /** Returns whether the agent has sent a heartbeat within its silence timeout, and has not left since. */
     public boolean isAlive(String agent, Moment now) {
         AgentSession session = sessions.get(agent);
         if (session == null || session.departed()) {
@@ -133,10 +142,10 @@ public final class FailureDetector {
     }
 
     /**
-     * Whether an agent must be taken for lost: it was heard and fell silent, or was never heard although the leader has
-     * waited long enough.
+     * Returns whether an agent counts as lost: it has stopped sending heartbeats, or has sent none within the grace
+     * period of a new leader.
      *
-     * @param leaderSinceNanos when this coordinator became leader
+     * @param leaderSinceNanos when this coordinator became the leader
      */
     public boolean isLost(String agent, long leaderSinceNanos, Moment now) {
         if (sessions.containsKey(agent)) {
@@ -145,7 +154,7 @@ public final class FailureDetector {
         return now.millisSince(leaderSinceNanos) > settings.graceMillis();
     }
 
-    /** Forgets an agent that is not part of the cluster any more. */
+    /** Removes an agent that is no longer part of the cluster. */
     public void forget(String agent) {
         sessions.remove(agent);
         contenders.remove(agent);

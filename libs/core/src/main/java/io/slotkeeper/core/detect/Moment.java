@@ -1,23 +1,24 @@
 package io.slotkeeper.core.detect;
 
 /**
- * A point in time as the shell read it: decisions measure durations by the first clock and only write down the second.
+ * A point in time, read from two clocks by the caller of the decision logic. Decisions measure durations only with the
+ * monotonic clock; the wall clock serves only for timestamps.
  *
- * @param nanos monotonic clock of this process, nanoseconds
- * @param epochMillis wall clock, milliseconds since 1970
+ * @param nanos the monotonic clock of this process, in nanoseconds
+ * @param epochMillis the wall clock, in milliseconds since 1970
  */
 public record Moment(long nanos, long epochMillis) {
-    /** When the monotonic clock will have gone on by so much. */
+    /** Returns the value that the monotonic clock will have after the given time. */
     public long nanosAfter(long millis) {
         return nanos + millis * 1_000_000;
     }
 
-    /** Milliseconds that have passed since an earlier reading of the monotonic clock. */
+    /** Returns the milliseconds since an earlier reading of the monotonic clock. */
     public long millisSince(long earlierNanos) {
         return (nanos - earlierNanos) / 1_000_000;
     }
 
-    /** Microseconds that have passed since an earlier reading of the monotonic clock. */
+    /** Returns the microseconds since an earlier reading of the monotonic clock. */
     public long microsSince(long earlierNanos) {
         return (nanos - earlierNanos) / 1_000;
     }

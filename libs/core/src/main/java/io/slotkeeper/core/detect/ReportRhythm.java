@@ -6,19 +6,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How soon an agent looks at its node again and reports: every heartbeat while something changes, more rarely once nothing has for a while.
- * Three reports still reach the leader before the agent would ask for endorsements, so where leases are long because processors are
- * scarce, agents ask for less of them. At rest, when for half a minute nothing has changed and no beat was late, two reports
- * are enough. Reads no clock, does no I/O; belongs to one agent.
+ * Chooses the interval at which an agent probes its node and sends a heartbeat. The agent uses the configured interval
+ * while the node's state changes, and a longer one once the state is stable.
+ *
+ * <p>The longer interval still lets three heartbeats reach the leader before the agent would request peer leases.
+ * Agents therefore use less CPU where leases have grown because CPU is scarce. Two heartbeats are enough when the agent
+ * is idle: nothing has changed and no heartbeat was late for 30 s.
+ *
+ * <p>This class reads no clock and does no I/O. An instance belongs to one agent.
  */
 public final class ReportRhythm {
-    /** Nothing must have changed for so long. */
+    /** How long the node's state must be unchanged before the interval grows. */
     static final long CALM_AFTER_MILLIS = 2000;
 
-    /** Nothing must have changed for so long, and no beat have been late, for the rarest reports. */
+    /** How long the node's state must be unchanged, with no late heartbeat, before the agent counts as idle. */
     static final long AT_REST_AFTER_MILLIS = 30_000;
 
-    /** The longest time between two reports. {@link FailureDetector} and the lengths of leases count on it. */
+    /** The maximum interval between two heartbeats. The {@link FailureDetector} and the lease lengths rely on it. */
     public static final long LONGEST_MILLIS = 300;
 
     private static final int REPORTS_PER_LEASE = 3;
@@ -29,15 +33,19 @@ public final class ReportRhythm {
     private final long heartbeatMillis;
     private Optional<AgentReport> last = Optional.empty();
     private long changedNanos;
-    /** When something changed last, or a beat was late. */
+    /** When the node's state last changed, or a heartbeat was last late. */
     private long disturbedNanos;
 
-    /** @param heartbeatMillis from one report to the next while something changes */
+    /**
+     * Creates a pacer that starts with the configured interval.
+     *
+     * @param heartbeatMillis the interval while the node's state changes
+     */
     public ReportRhythm(long heartbeatMillis) {
         this.heartbeatMillis = heartbeatMillis;
     }
 
-    /** A report goes out, in the rhythm or between two beats. */
+    /** Records a report that is being sent, whether it is scheduled or sent between two heartbeats. */
     public void reported(AgentReport report) {
         if (last.filter(report::repeats).isEmpty()) {
             changedNanos = report.sentNanos();
@@ -47,10 +55,10 @@ public final class ReportRhythm {
     }
 
     /**
-     * The report of a beat has gone out.
+     * Records that a scheduled heartbeat has been sent.
      *
-     * @param lateMillis since the beat was due
-     * @param now on the agent's clock
+     * @param lateMillis the time since the heartbeat was due
+     * @param now the time on the agent's clock
      */
     public void beaten(long lateMillis, long now) {
         if (lateMillis >= LATE_MILLIS) {
@@ -59,8 +67,9 @@ public final class ReportRhythm {
     }
 
     /**
-     * For how many milliseconds the report of a beat may wait for the node's answer; empty: until the next beat. At rest that one comes too late
-     * for the lease, and a node that is busy for a moment would make it longer.
+     * Returns how many milliseconds a heartbeat may wait for the node's reply; empty means until the next heartbeat. An
+     * idle agent cannot wait that long: its next heartbeat would renew the lease late, so a briefly busy node would
+     * cause a longer lease.
      */
     public OptionalLong patienceMillis(long now) {
         return isAtRest(now) ? OptionalLong.of(LATE_MILLIS) : OptionalLong.empty();
@@ -71,10 +80,10 @@ public final class ReportRhythm {
     }
 
     /**
-     * Milliseconds from one report to the next.
+     * Returns the current interval between two heartbeats, in milliseconds.
      *
-     * @param lease the timing that the agent counts with
-     * @param now on the agent's clock
+     * @param lease the lease timing that the agent currently uses
+     * @param now the time on the agent's clock
      */
     public long millis(LeaseTiming lease, long now) {
         if (last.isEmpty() || now - changedNanos < CALM_AFTER_MILLIS * NANOS_PER_MILLI) {

@@ -22,22 +22,24 @@ import io.slotkeeper.core.request.Result;
 import java.util.Optional;
 
 /**
- * Faults made on purpose, because a person asked for them; one at a time, and only in a healthy cluster.
+ * Injects faults at the operator's request. Only one drill runs at a time, and only in a healthy cluster.
  *
  * <pre>
- * requested   leader? healthy? known target? a replica for a switchover? then
- *             node: the agent is asked whether it would do it (a rehearsal); others: as if it had said yes
- * rehearsed   a dry run ends here; else the drill is noted in the log
- * noted       node: the agent is ordered, and its answer is the answer; switchover: requested as any other;
- *             leader: answered, and what gets the answer does the rest
+ * step        action
+ * requested   check that the target exists, the cluster is healthy, and a switchover has a candidate;
+ *             for a fault on a node, ask its agent whether it can inject the fault (a dry run)
+ * validated   a dry run ends here; otherwise propose the history event for the drill
+ * committed   node:       send the command to the agent, and answer with its outcome
+ *             switchover: answer, and request an ordinary switchover
+ *             leader:     answer; the handler of the answer injects the fault
  * </pre>
  */
 public final class Drills {
-    /** The code of a drill in the history. */
+    /** The reason code of a drill in the history. */
     static final String CODE = "DRILL";
 
     private static final long ORDER_TIMEOUT_MILLIS = 3000;
-    /** An order that arrives later than this would make a fault that nobody waits for any more. */
+    /** The command's deadline. A later command would inject a fault that the operator no longer expects. */
     private static final long START_WITHIN_NANOS = 1_000_000_000L;
 
     private final LoopContext context;
@@ -46,11 +48,11 @@ public final class Drills {
     private Optional<Pending> open = Optional.empty();
 
     /**
-     * The drill under way.
+     * The drill in progress.
      *
-     * @param node of a fault whose target is one
-     * @param run process of that node, empty for other targets
-     * @param note what the history is to say
+     * @param node the target node, if the fault targets a node
+     * @param run the run ID of that node; empty for other targets
+     * @param note the history event for the drill
      */
     private record Pending(long requestId, DrillRequest request, Optional<Node> node, String run, DecisionNoted note) {}
 
@@ -78,7 +80,7 @@ public final class Drills {
     private Optional<Result.Refused> refusal(DrillRequest request) {
         if (open.isPresent()) {
             return refused(
-                    RefusalCode.OPERATION_IN_PROGRESS, "another drill is being made; wait until it has been answered");
+                    RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
         }
         return unknownTarget(request).or(this::notHealthy).or(() -> noSwitchover(request));
     }
@@ -98,7 +100,7 @@ public final class Drills {
                         ? Optional.empty()
                         : refused(
                                 RefusalCode.UNKNOWN_NODE,
-                                "'" + request.target() + "' is neither the agent nor the id of a node of a shard");
+                                "'" + request.target() + "' is not the agent name or node ID of a node in any shard");
         };
     }
 
@@ -106,7 +108,7 @@ public final class Drills {
         return overviews
                 .unhealthy()
                 .flatMap(why -> refused(
-                        RefusalCode.CLUSTER_NOT_HEALTHY, "drills are made in healthy clusters only, and " + why));
+                        RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in a healthy cluster, but " + why));
     }
 
     private Optional<Result.Refused> noSwitchover(DrillRequest request) {
@@ -124,7 +126,7 @@ public final class Drills {
                 .orElse(request.target());
         String run = node.map(n -> context.sight(n).view().map(NodeView::runId).orElse(""))
                 .orElse("");
-        String text = "A drill was asked for: " + sentence(request, node, shard) + ".";
+        String text = "A drill was requested: " + sentence(request, node, shard) + ".";
         return new Pending(
                 requestId,
                 request,
@@ -142,7 +144,7 @@ public final class Drills {
             case HANG -> "the process of node " + where + ", is stopped for " + request.forMillis() + " ms";
             case KILL_AGENT -> "the agent of node " + where + ", is killed";
             case SWITCHOVER -> "shard " + shard + " is switched over";
-            case HAND_OVER -> "the leader hands the leadership over";
+            case HAND_OVER -> "the leader transfers the leadership to another coordinator";
             case KILL_LEADER -> "the leader is killed";
         };
     }
@@ -160,11 +162,11 @@ public final class Drills {
         if (pending.request().dryRun()) {
             begun(pending);
         } else if (!context.propose(pending.note())) {
-            end(pending, RefusalCode.OPERATION_IN_PROGRESS, "the same drill is being noted; try again");
+            end(pending, RefusalCode.OPERATION_IN_PROGRESS, "the same drill is already being recorded in the history; try again");
         }
     }
 
-    /** The history knows of it: from here on the fault may be made. */
+    /** Starts the drill when its history event is committed. No fault is injected before that. */
     public void applied(SlotMapRecord record) {
         open.filter(pending -> pending.note().equals(record)).ifPresent(pending -> {
             context.emit(new Effect.Note(
@@ -211,12 +213,12 @@ public final class Drills {
             end(
                     pending,
                     RefusalCode.OUTCOME_UNKNOWN,
-                    "the fault may have been made (" + outcome.text() + "); look at the status");
+                    "the fault may or may not have been injected (" + outcome.text() + "); check `slotkeeper status`");
         } else {
             end(
                     pending,
                     RefusalCode.DRILL_NOT_POSSIBLE,
-                    "agent " + pending.node().orElseThrow().agent() + " says: " + outcome.text());
+                    "agent " + pending.node().orElseThrow().agent() + " cannot inject the fault: " + outcome.text());
         }
     }
 
@@ -239,7 +241,7 @@ public final class Drills {
                 .ifPresent(pending -> end(
                         pending,
                         RefusalCode.NOT_LEADER,
-                        "the drill could not be noted (" + why + "), so it was not made; try again"));
+                        "the drill was not started, because it could not be recorded in the history (" + why + "); try again"));
     }
 
     private static Optional<Result.Refused> refused(RefusalCode code, String text) {

@@ -8,7 +8,10 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.record.DrainEnded;
 
-/** Lets a drained node be promoted again once it has restarted and serves, or is in sync. */
+/**
+ * Ends the drain of a node once it has restarted and is either the primary or a replica in sync. The node is then
+ * eligible for promotion again.
+ */
 public final class Drains {
     private final LoopContext context;
 
@@ -27,7 +30,7 @@ public final class Drains {
                 .forEach(node -> context.propose(new DrainEnded(
                         node.id(),
                         "DRAIN_RESTARTED",
-                        node.name() + " has restarted and is in sync: it may be promoted again.",
+                        node.name() + " has restarted and is in sync. It can be promoted again.",
                         context.now().epochMillis())));
     }
 

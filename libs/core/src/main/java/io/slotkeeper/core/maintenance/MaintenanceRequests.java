@@ -34,14 +34,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Carries out {@link MaintenanceRequest}s: each is checked, committed, and answered when it is applied.
+ * Carries out {@link MaintenanceRequest}s. Each request is validated, committed to the Raft log, and answered when its
+ * record is applied.
  *
  * <pre>
- * Pause, Resume   commit it
- * Drain           a replica: check that it is not needed, commit that it is not promoted, check again
- *                 the primary: check that a replica can take over, commit the same, switch over; undo it when that fails
- * Undrain         commit that it may be promoted
- * Reassign        check that nobody of the shard is left, commit who gets its slots
+ * request          steps
+ * Pause, Resume    commit the change
+ * Drain a replica  check that the shard does not need the replica, commit the drain, then check again
+ * Drain a primary  check that a replica can take over, commit the drain, then switch over;
+ *                  undo the drain if the switchover fails
+ * Undrain          commit that the node can be promoted again
+ * Reassign         check that no node of the shard is left, then commit the new owners of its slots
  * </pre>
  */
 public final class MaintenanceRequests {
@@ -79,7 +82,7 @@ public final class MaintenanceRequests {
             return;
         }
         if (!context.inCharge()) {
-            context.refuse(id, RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes; adopt the cluster first");
+            context.refuse(id, RefusalCode.NOT_IN_CHARGE, "Slotkeeper does not manage this cluster; adopt it first");
             return;
         }
         try {
@@ -97,8 +100,7 @@ public final class MaintenanceRequests {
                                 request.shard(),
                                 Optional.empty(),
                                 0,
-                                "The " + slots + ": those are gone. `slotkeeper remove-shard " + request.shard()
-                                        + "` takes the empty shard out; then `slotkeeper add-shard` forms one of new nodes, if you want as many as before."));
+                                "The " + slots + ". Those keys are lost. `slotkeeper remove-shard " + request.shard() + "` removes the empty shard. To restore the number of shards, run `slotkeeper add-shard` with new nodes after that."));
             }
         } catch (RefusedException e) {
             context.refuse(id, e.code(), e.getMessage());
@@ -125,14 +127,14 @@ public final class MaintenanceRequests {
         }
         if (!context.state().maintenance().pauses().containsKey(shard)) {
             String other =
-                    context.state().maintenance().isPaused(shard) ? " by itself; the pause of all shards goes on" : "";
+                    context.state().maintenance().isPaused(shard) ? " alone; the cluster-wide pause is still in effect" : "";
             done(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
             return;
         }
         commit(
                 id,
                 new MaintenanceEnded(shard, "RESUMED", context.now().epochMillis()),
-                () -> done(id, shard, Optional.empty(), 0, "The pause of " + name(shard) + " is over."));
+                () -> done(id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
     }
 
     private boolean isKnown(long id, String shard) {
@@ -174,7 +176,7 @@ public final class MaintenanceRequests {
                     id,
                     RefusalCode.REPLICA_DOWN,
                     "the agent of " + name(node)
-                            + " has not been heard, so its restart could not be noticed; start it");
+                            + " has not reported the node, so its restart could not be detected; start the agent");
         } else if (shard.get().primary().id().equals(node.id())) {
             drainPrimary(id, shard.get(), node, runId, request);
         } else {
@@ -193,22 +195,22 @@ public final class MaintenanceRequests {
                 .filter(other -> !other.id().equals(node.id()))
                 .noneMatch(NodeSight::isUp);
         String text = name(node) + " is a replica of " + shard + ": it is safe to stop."
-                + (last ? " Until it is back the loss of the primary would stop the shard." : "");
+                + (last ? " Until it is back, the shard has no replica to fail over to." : "");
         if (dryRun || context.state().maintenance().drained().containsKey(node.id())) {
             done(id, shard, Optional.of(node), 0, text);
             return;
         }
-        // Until the record is applied the node may be chosen as the next primary.
+        // Check again after the commit: until the record is applied, the node can still be elected as the next primary.
         commit(id, drained(node, runId), () -> objection(node)
                 .ifPresentOrElse(
                         late -> {
-                            undo(node, "It was not drained: " + late.getMessage());
+                            undo(node, "The drain was cancelled: " + late.getMessage());
                             context.refuse(id, late.code(), late.getMessage());
                         },
                         () -> done(id, shard, Optional.of(node), 0, text)));
     }
 
-    /** Why a replica is not safe to stop now. */
+    /** Returns why the replica is not safe to stop now; empty if it is. */
     private Optional<RefusedException> objection(Node replica) {
         return context.state().map().shardOf(replica.id()).flatMap(shard -> {
             ShardView view = context.view(shard);
@@ -216,7 +218,7 @@ public final class MaintenanceRequests {
                     || shard.primary().id().equals(replica.id())
                     || context.isProposing(ProposalSubject.shard(shard.id()))) {
                 return Optional.of(new RefusedException(
-                        RefusalCode.OPERATION_IN_PROGRESS, "shard " + shard.id() + " is changing; try again"));
+                        RefusalCode.OPERATION_IN_PROGRESS, "a change to shard " + shard.id() + " is in progress; try again"));
             }
             boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
             if (answers
@@ -226,7 +228,7 @@ public final class MaintenanceRequests {
             return Optional.of(new RefusedException(
                     RefusalCode.PRIMARY_DOWN,
                     "primary " + view.primary().name() + (answers ? " may have lost keys" : " does not answer")
-                            + ", so " + name(replica) + " may be needed; wait until the shard is well"));
+                            + ", so " + name(replica) + " may be needed; wait until the shard is healthy"));
         });
     }
 
@@ -240,7 +242,7 @@ public final class MaintenanceRequests {
         }
         if (request.dryRun()) {
             String text = name(node) + " is the primary of " + shard.id()
-                    + ": a replica would take over, and then it would be safe to stop.";
+                    + ". A replica would take over, and the node would then be safe to stop.";
             done(id, shard.id(), Optional.of(node), 0, text);
             return;
         }
@@ -261,13 +263,12 @@ public final class MaintenanceRequests {
                     shard.id(),
                     Optional.of(node),
                     0,
-                    name(promoted.primary()) + " is the primary of " + shard.id() + " now, writes were blocked for "
-                            + promoted.blockedMicros() / 1000 + " ms: " + name(node) + " is safe to stop.");
+                    name(promoted.primary()) + " is now the primary of " + shard.id() + "; writes were blocked for " + promoted.blockedMicros() / 1000 + " ms. " + name(node) + " is safe to stop.");
             return;
         }
         Result.Refused refused = (Result.Refused) result;
         if (refused.code() != RefusalCode.OUTCOME_UNKNOWN) {
-            undo(node, "Shard " + shard.id() + " was not handed over: " + refused.text());
+            undo(node, "The drain was cancelled, because the switchover of shard " + shard.id() + " failed: " + refused.text());
         }
         context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());
     }
@@ -283,7 +284,7 @@ public final class MaintenanceRequests {
             done(id, shard, Optional.of(node), 0, name(node) + " was not drained.");
             return;
         }
-        String text = name(node) + " may be promoted again.";
+        String text = name(node) + " can be promoted again.";
         commit(
                 id,
                 new DrainEnded(node.id(), "DRAIN_UNDONE", text, context.now().epochMillis()),

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts down the maintenance pauses and ends them, so that a forgotten one does no harm. The leader counts on its own
- * monotonic clock and commits what is left now and then: the next leader goes on from there, and no wall clock is asked. A
- * change of the leader prolongs a pause by {@link #COUNT_EVERY_MILLIS} at most.
+ * Counts down maintenance pauses and ends them, so that a forgotten pause does no lasting harm. The leader counts on
+ * its own monotonic clock, and periodically commits the remaining time. The next leader continues from that value, so
+ * no wall clock is involved. A leader change extends a pause by at most {@link #COUNT_EVERY_MILLIS}.
  */
 public final class Pauses {
     static final long COUNT_EVERY_MILLIS = 10_000;
@@ -19,14 +19,14 @@ public final class Pauses {
     private final LoopContext context;
     private final Map<String, Count> counts = new HashMap<>();
 
-    /** A pause that ends at one moment, and was written down at another, both on this leader's clock. */
+    /** When a pause ends, and when its remaining time was last committed; both on this leader's clock. */
     private record Count(long endNanos, long writtenNanos) {}
 
     public Pauses(LoopContext context) {
         this.context = context;
     }
 
-    /** A new leader goes on counting where the last one stopped. */
+    /** Resumes the countdowns from the remaining times that the previous leader has committed. */
     public void begin() {
         context.state().maintenance().pauses().forEach((shard, pause) -> count(shard, pause.leftMillis()));
     }
@@ -56,7 +56,10 @@ public final class Pauses {
         });
     }
 
-    /** What is left of a pause, rounded up; on a follower by the leader's last count; 0 when there is none. */
+    /**
+     * Returns the remaining time of a pause, rounded up; 0 if there is no pause. A follower returns the value that the
+     * leader has last committed.
+     */
     public long leftMillis(String shard) {
         Count count = counts.get(shard);
         if (count != null) {

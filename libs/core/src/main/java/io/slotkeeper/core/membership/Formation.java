@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes a cluster of the registered nodes: plans the shards once enough usable nodes are there, and calls a shard formed
- * once all its nodes report what the plan says. What is done to the nodes in between is the reconciler's work. Until the shards
- * are planned, the size is the one that the leader was started with.
+ * Forms a cluster from the registered nodes. Plans the shards once enough usable nodes have registered, and marks a
+ * shard as formed once all its nodes report the planned state. In between, the reconciler configures the nodes. Until
+ * the shards are planned, the cluster size follows the current leader's settings.
  */
 public final class Formation {
     private final LoopContext context;
@@ -33,12 +33,15 @@ public final class Formation {
         this.context = context;
     }
 
-    /** A record was applied. */
+    /** Makes the next report trigger planning, because an applied record has changed the state. */
     public void applied() {
         lookedAtState = false;
     }
 
-    /** An agent has reported. To plan is to look at every node, so a report that changes nothing leaves it to the next tick. */
+    /**
+     * Tries to plan the shards after a report. Planning examines every node, so a report that changes nothing leaves it
+     * to the next tick.
+     */
     public void heard(boolean news) {
         if (news || !lookedAtState) {
             planWhenGathered();
@@ -66,8 +69,9 @@ public final class Formation {
     }
 
     /**
-     * Whether the registered nodes hold a whole cluster that is not in the log: it runs by itself, or the coordinators have lost their disks.
-     * Nobody must get a second, empty one in its place.
+     * Returns whether the registered nodes already form a complete cluster that is not in the Raft log. Either that
+     * cluster runs without Slotkeeper, or the coordinators have lost their disks. Slotkeeper must not form a second,
+     * empty cluster in its place.
      */
     public static boolean isClusterThere(ClusterModel context) {
         return context.state().map().shards().isEmpty()
@@ -79,19 +83,19 @@ public final class Formation {
                         .equals(SlotSet.all());
     }
 
-    /** Registered nodes that are up and fresh: primaries without slots, keys or acquaintances. */
+    /** Returns the registered nodes that can form a new cluster; see {@link #isFresh}. */
     private List<Node> usableNodes() {
         return context.state().nodes().values().stream()
                 .filter(node -> isFresh(context.sight(node)))
                 .toList();
     }
 
-    /** Up, a primary, and without slots, keys or acquaintances. */
+    /** Returns whether the node is up, and is a primary with no slots, no keys and no other known nodes. */
     public static boolean isFresh(NodeSight sight) {
         return sight.isUp() && wasFresh(sight);
     }
 
-    /** A primary without slots, keys or acquaintances when it last answered. */
+    /** Returns whether the node's last report showed a primary with no slots, no keys and no other known nodes. */
     public static boolean wasFresh(NodeSight sight) {
         return sight.view()
                 .filter(v -> v.role() == NodeRole.PRIMARY)
@@ -111,14 +115,17 @@ public final class Formation {
         }
     }
 
-    /** Whether new nodes can hear who owns every slot. */
+    /** Returns whether all primaries that own slots are up, so that new nodes can learn the owner of every slot. */
     static boolean areOwnersUp(ClusterModel context) {
         return context.state().map().shards().stream()
                 .filter(shard -> !shard.slots().isEmpty())
                 .allMatch(shard -> context.sight(shard.primary()).isUp());
     }
 
-    /** Whom new nodes cannot meet they cannot hear of: a cluster whose owners of slots are down may grow all the same. */
+    /**
+     * Returns whether all nodes of the shard report the planned state. New nodes cannot learn the slots of a primary
+     * that is down, so their view is not checked in that case. The cluster can therefore grow while a primary is down.
+     */
     private boolean isFormed(ShardView view) {
         boolean ownersAreUp = areOwnersUp(context);
         long digest = MapDigest.of(context.state().map());

@@ -9,8 +9,8 @@ import io.slotkeeper.core.record.ReplicasAdmitted;
 import java.util.List;
 
 /**
- * Lets replicas that have joined a shard be promoted, once the agent of its primary says that its lease counts with them. A
- * primary that asks only the others for endorsements would go on beside a newcomer that was promoted
+ * Makes a newly joined replica eligible for promotion once the primary's agent reports it as a peer. Until then, the
+ * primary requests peer leases only from the other replicas, and could keep serving after the new replica was promoted
  * ({@code docs/safety.md}, A6).
  */
 public final class Joins {

@@ -10,11 +10,14 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import java.util.Optional;
 
-/** A replica that leaves its shard is emptied, so one that may hold what its primary has lost has to stay. */
+/**
+ * Prevents the removal of a replica that may hold the last copy of a shard's data. A replica is flushed when it leaves
+ * its shard, so it must stay while it may have data that its primary has lost.
+ */
 public final class LastCopies {
     private LastCopies() {}
 
-    /** Why one of these nodes may not leave its shard now, and the remedy; empty when all may. */
+    /** Returns why one of the nodes must not leave its shard now, with the remedy. Empty if all of them may leave. */
     public static Optional<String> among(ClusterModel cluster, List<Node> leaving) {
         return leaving.stream()
                 .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
@@ -33,7 +36,10 @@ public final class LastCopies {
                 && (isPrimaryAway(view) || Evidence.restartedEmpty(view) || Evidence.mayOverwrite(view, leaving));
     }
 
-    /** One that is merely slow, or whose agent is away, has its data as long as it feeds a replica: a process that has restarted does not. */
+    /**
+     * Returns whether the primary's data may be unavailable. A primary that is only slow, or whose agent is silent,
+     * still has its data as long as a replica is connected to it. A restarted primary has no connected replica.
+     */
     private static boolean isPrimaryAway(ShardView view) {
         NodeSight primary = view.primary();
         return primary.isDead()
@@ -43,8 +49,6 @@ public final class LastCopies {
     }
 
     private static String sentence(Node node, String shard) {
-        return "the primary of shard " + shard + " is down or may have lost keys, and node '" + node.agent()
-                + "' would be emptied of what may be their last copy; wait until the shard serves, run `slotkeeper failover "
-                + shard + "`, or stop the node first if its data is of no use";
+        return "the primary of shard " + shard + " is down or may have lost keys, and removing node '" + node.agent() + "' would delete what may be their last copy; wait until the shard serves again, run `slotkeeper failover " + shard + "`, or stop the node first if its data is not needed";
     }
 }

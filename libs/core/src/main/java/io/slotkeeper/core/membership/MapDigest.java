@@ -7,7 +7,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The digest that a node's view has when it agrees with a slot map. */
+/** Computes the {@link ViewDigest} that a node reports when its view of slot ownership matches a slot map. */
 final class MapDigest {
     private MapDigest() {}
 

@@ -12,16 +12,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What an operation that has changed which nodes are in which shard waits for:
+ * Determines what an operation still waits for after it has added or removed nodes in the slot map.
  *
  * <pre>
- * nodes have joined    each follows its primary, has finished its first copy, and may be promoted
- * nodes have left      each that answers is empty and knows nobody, keeps its keys, or is registered no more
- * either               every node of the map that answers knows all others that do, and none that is not of the map, and all of
- *                      them name the same owners of slots
+ * change         the operation waits until
+ * nodes added    each replicates from its primary, has completed its first full sync, and can be promoted
+ * nodes removed  each that answers is empty and knows no other node, keeps its keys, or is no longer registered
+ * either         every member that answers knows all other members that answer and no other node, and all of
+ *                them agree on the owners of the slots
  * </pre>
  *
- * Who joins cannot meet a node that is down, nor hear of its slots: nobody waits for that.
+ * <p>The operation does not wait for nodes that are down, because a new node cannot meet them or learn their slots.
  */
 public final class NodesAwaited {
     private final ClusterModel context;
@@ -30,7 +31,7 @@ public final class NodesAwaited {
         this.context = context;
     }
 
-    /** One clause; empty when there is nothing to wait for. */
+    /** Returns what the operation waits for, as a clause; empty if there is nothing to wait for. */
     public Optional<String> of(Operation operation) {
         return switch (operation.plan().kind()) {
             case MOVE, REBALANCE, DRAIN_SHARD, REVERT -> Optional.empty();
@@ -48,14 +49,14 @@ public final class NodesAwaited {
         return operation.plan().nodes().stream()
                 .filter(node -> !hasJoined(node))
                 .findFirst()
-                .map(node -> node.agent() + " has yet to copy its primary");
+                .map(node -> node.agent() + " has not finished syncing from its primary");
     }
 
     private Optional<String> banned(Operation operation) {
         return operation.plan().nodes().stream()
                 .filter(context::isBanned)
                 .findFirst()
-                .map(node -> "the other nodes keep forgetting " + node.agent() + " for a minute after its removal");
+                .map(node -> "the other nodes ignore " + node.agent() + " for a minute after its removal (CLUSTER FORGET blacklist)");
     }
 
     private boolean hasJoined(Node node) {
@@ -79,10 +80,13 @@ public final class NodesAwaited {
                 .map(context::sight)
                 .filter(sight -> sight.isUp() && !Formation.isFresh(sight) && !RetiredNodes.keepsItsKeys(sight))
                 .findFirst()
-                .map(sight -> sight.node().agent() + " has yet to leave the cluster");
+                .map(sight -> sight.node().agent() + " has not left the cluster yet");
     }
 
-    /** Nodes forget those that have left, and meet those that have joined, a little later than the map. */
+    /**
+     * Returns which node's member list is still outdated. Nodes meet and forget each other shortly after the slot map
+     * has changed.
+     */
     private Optional<String> unacquainted() {
         List<Node> members =
                 context.state().map().shards().stream().flatMap(Shard::nodes).toList();
@@ -94,7 +98,7 @@ public final class NodesAwaited {
                                 .filter(view -> view.knownNodes() < up || view.knownNodes() > members.size())
                                 .isPresent())
                 .findFirst()
-                .map(sight -> sight.node().agent() + " has yet to meet or to forget nodes")
+                .map(sight -> sight.node().agent() + " has an outdated list of cluster nodes")
                 .or(() -> disagreeing(members));
     }
 
@@ -109,6 +113,6 @@ public final class NodesAwaited {
                 .mapToLong(NodeView::viewDigest)
                 .distinct()
                 .count();
-        return opinions > 1 ? Optional.of("nodes have yet to hear who owns which slots") : Optional.empty();
+        return opinions > 1 ? Optional.of("the nodes do not agree on slot ownership yet") : Optional.empty();
     }
 }

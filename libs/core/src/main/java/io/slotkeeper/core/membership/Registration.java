@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes new nodes into the log, notes unusable ones, and sends away agents that claim what another one has. */
+/**
+ * Registers new nodes in the Raft log, records unusable nodes in the history, and dismisses agents whose name or node
+ * belongs to another agent.
+ */
 public final class Registration {
     private static final long DISMISS_TIMEOUT_MILLIS = 1000;
     private static final long SURVEY_AGAIN_MILLIS = 5000;
@@ -32,14 +35,17 @@ public final class Registration {
     private final LoopContext context;
     private final Map<String, NodeProblem> noted = new HashMap<>();
     private final Map<String, Long> dismissed = new HashMap<>();
-    /** By agent. */
+    /** When the node of each agent was last checked for membership in another cluster, by agent name. */
     private final Map<String, Long> surveyedNanos = new HashMap<>();
 
     public Registration(LoopContext context) {
         this.context = context;
     }
 
-    /** Once there are shards the settings in the log win over those of the command line; say so when they differ. */
+    /**
+     * Logs a warning if the configured cluster size differs from the size in the Raft log. Once shards exist, the Raft
+     * log takes precedence.
+     */
     public void compareSettings() {
         ClusterSettings inLog = context.state().settings().orElseThrow();
         ClusterSettings wanted = context.options().wanted();
@@ -49,8 +55,7 @@ public final class Registration {
                     "",
                     "SETTINGS_IGNORED",
                     "This cluster was initialised with " + inLog.shards() + " shards and " + inLog.replicas()
-                            + " replicas per shard; the wish for " + wanted.shards() + " and " + wanted.replicas()
-                            + " is ignored. Use another data-dir for another cluster."));
+                            + " replicas per shard. The configured " + wanted.shards() + " shards and " + wanted.replicas() + " replicas are ignored. To create a new cluster, use a different data-dir."));
         }
     }
 
@@ -60,12 +65,14 @@ public final class Registration {
             dismiss(
                     self,
                     "AGENT_NAME_TAKEN",
-                    "Another agent named '" + self.name() + "' is at work in this cluster; agent names are unique. "
-                            + "Start this one with another --name, or stop the other one first.");
+                    "Another agent named '" + self.name() + "' is already running in this cluster, and agent names must be unique. " + "Start this agent with a different --name, or stop the other agent first.");
         }
     }
 
-    /** Dismisses an agent that is too old. It exits and leaves its node running; without leases it would fence the node instead. */
+    /**
+     * Dismisses an agent whose release is too old. The agent exits and leaves its node running. If it stayed, it would
+     * get no leases and would fence the node.
+     */
     public void refuseOutdated(AgentIdentity agent) {
         dismiss(
                 agent,
@@ -83,7 +90,7 @@ public final class Registration {
         }
     }
 
-    /** Proposes a changed outside address, once the agent's node is registered. */
+    /** Proposes the agent's external address if it has changed, once the agent's node is registered. */
     public void heard(OutsideReport report) {
         Address known = context.state().map().outside().get(report.agent());
         if (context.leader()
@@ -112,9 +119,7 @@ public final class Registration {
             dismiss(
                     self,
                     "NODE_ALREADY_GUARDED",
-                    "Node " + node.id().abbreviated() + " at " + node.address() + " is guarded by agent '"
-                            + known.agent() + "' already; a node has one agent. Point --redis of this one at another "
-                            + "node, or stop the other agent first.");
+                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '" + known.agent() + "', and a node can have only one agent. Point this agent's --redis at another " + "node, or stop the other agent first.");
             return;
         }
         if (known == null && mayBeForeign(report)) {
@@ -124,14 +129,20 @@ public final class Registration {
         context.propose(new NodeRegistered(node, context.now().epochMillis()));
     }
 
-    /** A node that comes to a cluster is alone, or knows some of it. */
+    /**
+     * Returns whether a new node may belong to another cluster, because it already knows other nodes. A node that joins
+     * this cluster is either alone, or knows some of its members.
+     */
     private boolean mayBeForeign(AgentReport report) {
         return context.inCharge()
                 && !context.state().map().shards().isEmpty()
                 && report.view().filter(view -> view.knownNodes() > 1).isPresent();
     }
 
-    /** It may have been met by hand, or be one that was forgotten: whoever knows a node of this cluster belongs to it. */
+    /**
+     * Registers a node if it knows any member of this cluster, and otherwise reports it as foreign. A node can know
+     * members because the operator ran {@code CLUSTER MEET}, or because it is a former member that was forgotten.
+     */
     private void survey(AgentReport report, Node node) {
         String agent = report.identity().name();
         Long last = surveyedNanos.get(agent);
@@ -152,7 +163,7 @@ public final class Registration {
                         Level.ERROR,
                         "",
                         "NODE_" + NodeProblem.FOREIGN_CLUSTER.name(),
-                        "The server " + node.address() + " beside agent " + agent + " cannot be used: "
+                        "The server " + node.address() + " of agent " + agent + " cannot be used: "
                                 + NodeProblem.FOREIGN_CLUSTER.text() + ".");
             }
         });
@@ -169,7 +180,7 @@ public final class Registration {
                         "",
                         "NODE_" + report.problem().name(),
                         "The server " + report.identity().host() + ":"
-                                + report.identity().port() + " beside agent " + agent + " cannot be used: "
+                                + report.identity().port() + " of agent " + agent + " cannot be used: "
                                 + report.problem().text() + ".");
             }
         }

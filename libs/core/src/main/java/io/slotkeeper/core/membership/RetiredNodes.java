@@ -19,13 +19,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Ends what the removal of nodes has begun, also when they come back later. Those that were to form a shard and never did are
- * treated as retired ones are:
+ * Completes the removal of nodes, including nodes that come back later. Nodes that were meant to form a shard but never
+ * did are handled in the same way.
  *
  * <pre>
- * a retired node claims slots, and would win them                 it gives them up, and keeps its keys
- * a retired node answers and still knows others, or follows one   it leaves the cluster and is empty
- * the agent of a retired node is silent, or another one is there   it leaves the list of nodes
+ * state of the removed node                                 action
+ * it claims slots, and its claim would win                  make it give up the slots but keep its keys
+ * it answers, and still knows or replicates other nodes     reset it, which also empties a replica
+ * its agent is lost, or another node runs at its address    unregister it
  * </pre>
  */
 public final class RetiredNodes {
@@ -36,7 +37,7 @@ public final class RetiredNodes {
     private final Leases leases;
     private final Map<NodeId, Long> orderedNanos = new HashMap<>();
 
-    /** Each is noted once. */
+    /** The last error for each node, so that each error is recorded only once. */
     private final Map<NodeId, String> refusals = new HashMap<>();
 
     public RetiredNodes(LoopContext context, Leases leases) {
@@ -69,16 +70,17 @@ public final class RetiredNodes {
                         node,
                         new Order.Disclaim(members),
                         "SPLIT_CLAIM",
-                        "it came back with slots of others, and gave them up");
+                        "it came back with a claim to other nodes' slots, and has given up that claim");
             } else {
-                order(node, new Order.Retire(), "NODE_RETIRED", "it is empty and knows nobody");
+                order(node, new Order.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
             }
         }
     }
 
     /**
-     * The others have forgotten it, but a node of Valkey introduces itself again, and who loses slots to it deletes their keys. Slots that
-     * their shard has lost already may have been moved to it by hand: they stay.
+     * Returns whether the removed node's claim would win slots from a member. The members have forgotten the node, but
+     * a Valkey node introduces itself again, and a primary that loses slots to it deletes their keys. If a shard has
+     * already lost such slots, the operator may have migrated them to this node, so the node keeps them.
      */
     private boolean wouldWin(NodeView retired) {
         boolean wins = false;
@@ -97,7 +99,7 @@ public final class RetiredNodes {
 
     private void order(Node node, Order order, String code, String result) {
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
-        String subject = node.agent() + " (" + node.address() + ") was taken out of the cluster";
+        String subject = node.agent() + " (" + node.address() + ") was removed from the cluster";
         context.send(node, "", 0, order, deadline, TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 refusals.remove(node.id());
@@ -107,12 +109,15 @@ public final class RetiredNodes {
                         Effect.Note.Level.WARNING,
                         "",
                         "NODE_NOT_RETIRED",
-                        subject + " but was not emptied: " + outcome.text() + ".");
+                        subject + " but could not be emptied: " + outcome.text() + ".");
             }
         });
     }
 
-    /** A primary's keys may be the only ones of their kind: it stays as it is until people have looked at them. */
+    /**
+     * Returns whether the node is a primary with keys but no slots. These keys may be the only copy, so the node is
+     * left unchanged until the operator has examined them.
+     */
     public static boolean keepsItsKeys(NodeSight sight) {
         return sight.isUpAs(NodeRole.PRIMARY)
                 && sight.view()
