@@ -1,21 +1,27 @@
 package io.slotkeeper.core.decide;
 
 /**
- * Tells when a replica has read all that its former primary has sent. A takeover closes their link, and drops the acknowledged writes that are
- * still in it. The server reads some kilobytes between two questions, so its offset moves as long as anything is left.
+ * Determines when a replica has read everything that its old primary has sent. A takeover closes the replication link
+ * and drops any acknowledged writes that are still unread. The agent polls the replica's offset. The server reads
+ * several kilobytes between two polls, so the offset advances as long as any data is left.
  *
  * <pre>
- * the link is down                              caught up: the server has read up to its end
- * the first two answers are prompt and equal    caught up
- * else, it is behind or was busy                caught up after {@link #STILL_ANSWERS} equal answers: more may be on the network
- * it refuses the question                       it runs a script and reads nothing: as one that was busy, or given up in the end
- * the time is over                              as if caught up: a fenced primary goes on sending the deletions of expired keys
+ * observation                            result
+ * the link is down                       caught up: the server has read the stream to its end
+ * the first two replies are prompt       caught up
+ * and have the same offset
+ * the replica is behind or was busy      caught up after {@link #STILL_ANSWERS} equal replies, because more
+ *                                        data may be in transit
+ * the replica replies BUSY               it runs a script and reads nothing; treated as busy, and given
+ *                                        up after the timeout
+ * the timeout has expired                treated as caught up, because a fenced primary keeps sending
+ *                                        deletions of expired keys
  * </pre>
  *
- * Reads no clock and does no I/O; belongs to one order to promote.
+ * <p>This class reads no clock and does no I/O. An instance belongs to one promote command.
  */
 public final class CatchUp {
-    /** The node is asked about every millisecond. */
+    /** The number of replies with an unchanged offset that ends the wait. The agent polls about once a millisecond. */
     static final int STILL_ANSWERS = 20;
 
     static final long PROMPT_NANOS = 5_000_000;
@@ -24,7 +30,7 @@ public final class CatchUp {
     private final long askedNanos;
     private final long patienceNanos;
     private boolean answered;
-    /** Since the last answer. */
+    /** Whether the node has rejected a poll since its last reply. */
     private boolean refused;
 
     private long firstAnswerNanos;
@@ -32,9 +38,9 @@ public final class CatchUp {
     private int equalAnswersLeft;
 
     /**
-     * The node is asked for the first time.
+     * Starts the wait, at the time of the first poll.
      *
-     * @param remainingNanos until the order expires; half of that is left for the takeover
+     * @param remainingNanos the time until the command's deadline; at least half of it is reserved for the takeover
      */
     public CatchUp(long remainingNanos, long now) {
         this.askedNanos = now;
@@ -42,9 +48,9 @@ public final class CatchUp {
     }
 
     /**
-     * Takes the next answer; the time counts from the first, before which the node has read nothing.
+     * Processes the next reply. The timeout counts from the first reply, because the node has read nothing before it.
      *
-     * @param readOffset how far the node has read the stream, in bytes
+     * @param readOffset the replication offset up to which the node has read, in bytes
      * @return whether the node may take over now
      */
     public boolean isOverAfter(boolean linkUp, long readOffset, long now) {
@@ -64,9 +70,10 @@ public final class CatchUp {
     }
 
     /**
-     * Takes a refusal in place of an answer. The script may end before a takeover arrives, so none may follow.
+     * Processes a poll that the node has rejected. The takeover must not be sent yet, because the script could end
+     * before the takeover arrives.
      *
-     * @return whether the node has refused for too long
+     * @return whether the node has been rejecting polls for too long
      */
     public boolean isInVainAfterRefusal(long now) {
         refused = true;

@@ -3,28 +3,28 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.NodeSight;
 
-/** What to do about a shard, and why. */
+/** The failover decision for a shard, with its reason. */
 public sealed interface Decision {
-    /** Nothing calls for a promotion. */
+    /** No finding calls for a promotion. */
     record Stay() implements Decision {}
 
     /**
-     * Promote a replica.
+     * A replica must be promoted.
      *
-     * @param finding the diagnosis
-     * @param candidate who
-     * @param fenceFirst the old primary still answers and must be made to refuse writes first
-     * @param estimatedLossBytes replication offset gap as last reported, 0 or more; -1 when unknown
+     * @param finding the finding that calls for the promotion
+     * @param candidate the replica to promote
+     * @param fenceFirst whether the old primary still answers and must be fenced first
+     * @param estimatedLossBytes the candidate's last reported replication lag, 0 or more; -1 if unknown
      */
     record Promote(Finding finding, NodeSight candidate, boolean fenceFirst, long estimatedLossBytes)
             implements Decision {}
 
     /**
-     * A diagnosis calls for a promotion, and a guard forbids it.
+     * A finding calls for a promotion, but a guard prevents it.
      *
-     * @param finding the diagnosis
-     * @param reason the guard
-     * @param text one sentence with the particulars
+     * @param finding the finding that calls for the promotion
+     * @param reason the guard that prevents it
+     * @param text the explanation for the operator
      */
     record Skip(Finding finding, SkipReason reason, String text) implements Decision {}
 }

@@ -1,20 +1,22 @@
 package io.slotkeeper.core.decide;
 
-/** Why a replica cannot be promoted. The names are stable. */
+/**
+ * The reasons why a replica cannot be promoted. The names are stable. Each text is a clause that follows the replica's
+ * name.
+ */
 public enum Exclusion {
-    AGENT_SILENT("its agent is silent"),
+    AGENT_SILENT("its agent has stopped sending heartbeats"),
     NOT_UP("it does not answer"),
     NOT_A_REPLICA("it is not a replica at the moment"),
-    FOLLOWS_ANOTHER("it follows another primary"),
+    FOLLOWS_ANOTHER("it replicates from another primary"),
     NOT_SYNCED(
-            "it has not been in sync since it started; a `failover` by hand promotes it when nothing better is left"),
+            "it has not completed a sync since it started; a manual `failover` can promote it as a last resort"),
     CUT_OFF(
-            "it had received nothing for some seconds when the primary ended, which may come back with the rest: it is promoted five"
-                    + " seconds later, or at once by a `failover` by hand"),
-    LAGGING("it lags more than max-lag-bytes behind"),
-    DRAINED("it is drained for a restart; drain --undo lets it be promoted again"),
-    FORMER_HOLDS_MORE("a former primary may hold more, and is about to follow; then the one with the most takes over"),
-    JOINING("it has just joined, and the agent of the primary has yet to count with it"),
+            "its replication link had been down for several seconds when the primary failed, and the primary may come back with the" + " missing writes; it is promoted after five seconds, or at once by a manual `failover`"),
+    LAGGING("its replication lag exceeds max-lag-bytes"),
+    DRAINED("it is drained for a restart; `drain --undo` makes it eligible again"),
+    FORMER_HOLDS_MORE("a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),
+    JOINING("it has just joined, and the primary's agent has not acknowledged it yet"),
     FAILED_RECENTLY("its promotion failed a moment ago");
 
     private final String text;

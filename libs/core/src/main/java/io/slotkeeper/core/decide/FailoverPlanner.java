@@ -12,24 +12,25 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Turns the findings of a shard into a decision. The guards, in this order:
+ * Turns the findings of a shard into a failover decision. This is a pure function. The guards are checked in this
+ * order, and the first one that applies skips the failover:
  *
  * <pre>
  * 1 ELECTION_OPEN        the shard is not active
- * 2 MAINTENANCE_PAUSE    somebody has paused failovers; but a primary that lost its data is replaced by who holds it
- * 3 silence only:        LEADER_ISOLATED, LEADER_OVERLOADED, PARTITION_POLICY, then, while the lease may be in use,
- *                        MASS_SILENCE or LEASE_NOT_OVER
- * 4 CANNOT_FENCE         the primary hangs, and its agent may not kill it
- * 5 MIN_INTERVAL         the last failover of the shard is too recent
- * 6 NO_ELIGIBLE_REPLICA  or REPLICAS_LAG, when lag alone excludes them
+ * 2 MAINTENANCE_PAUSE    the operator has paused failovers; does not apply to a primary that has lost its data
+ * 3 only for a silent    LEADER_ISOLATED, LEADER_OVERLOADED, PARTITION_POLICY; then, while the old lease may
+ *   primary              still be valid, MASS_SILENCE or LEASE_NOT_OVER
+ * 4 CANNOT_FENCE         the primary hangs, and its agent cannot kill it
+ * 5 MIN_INTERVAL         the shard's last failover is too recent
+ * 6 NO_ELIGIBLE_REPLICA  no replica can be promoted; REPLICAS_LAG if a replica is excluded only by its lag
  * 7 REPLICA_AWAITED      see {@link Latecomers}
  * </pre>
  *
- * Silence is weighed by guard 3 because it can be the observer's fault; a refused connection seen from the same host
- * cannot. Pure.
+ * <p>Guard 3 exists because missing heartbeats can be the leader's own fault. A refused connection that the agent
+ * observes on the node's own host needs no such check.
  */
 public record FailoverPlanner(FailoverSettings settings) {
-    /** Decides about a shard, given its findings, most urgent first. */
+    /** Returns the decision for a shard. The findings must be sorted with the most urgent first. */
     public Decision decide(ShardView view, List<Finding> findings, GuardContext context) {
         return findings.stream()
                 .filter(FailoverPlanner::callsForPromotion)
@@ -38,7 +39,10 @@ public record FailoverPlanner(FailoverSettings settings) {
                 .orElseGet(Decision.Stay::new);
     }
 
-    /** Whether any of them may end in a promotion: without, the decision is to stay, and needs no context. */
+    /**
+     * Returns whether any finding calls for a promotion. If none does, the caller can skip building the
+     * {@link GuardContext}.
+     */
     public static boolean callForPromotion(List<Finding> findings) {
         return !findings.isEmpty() && findings.stream().anyMatch(FailoverPlanner::callsForPromotion);
     }
@@ -123,28 +127,29 @@ public record FailoverPlanner(FailoverSettings settings) {
         if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG) {
             why += ranking.view().replicas().isEmpty() ? " (the shard has none)" : " (" + particulars(ranking) + ")";
         }
-        return finding.text() + " Not acted on: " + why + "." + remedy(reason, ranking);
+        return finding.text() + " No failover was started: " + why + "." + remedy(reason, ranking);
     }
 
-    /** What people can do, with the command; empty where waiting helps. */
+    /** Returns the operator's next step, including the command to run. Empty if waiting resolves the problem. */
     private static String remedy(SkipReason reason, ReplicaRanking ranking) {
         ShardView view = ranking.view();
         String failover = " `slotkeeper failover " + view.shard().id() + "`";
         return switch (reason) {
             case MAINTENANCE_PAUSE ->
-                (view.replicas().isEmpty() ? "" : failover + " promotes a replica all the same.")
-                        + " `slotkeeper resume` ends a pause of all shards, `slotkeeper resume --shard "
-                        + view.shard().id() + "` one of this shard.";
-            case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best all the same, without what it lacks.";
+                (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.") + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard " + view.shard().id() + "` ends a pause of this shard.";
+            case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best replica anyway; writes that it has not received are lost.";
             case NO_ELIGIBLE_REPLICA ->
                 view.anyReplica(NodeSight::isBlocked)
-                        ? " A blocked replica takes over as soon as it answers."
+                        ? " A blocked replica is promoted as soon as it answers."
                         : " Start " + view.primary().name() + " again." + lastResort(view);
             default -> "";
         };
     }
 
-    /** Of a shard whose nodes are all silent or gone only people can know whether its data is. */
+    /**
+     * Returns the advice for permanent data loss if all replicas are silent or down. Only the operator can know whether
+     * the data will come back.
+     */
     private static String lastResort(ShardView view) {
         boolean alone = !view.anyReplica(replica -> replica.agentAlive() && !replica.isGone());
         return alone && !view.shard().slots().isEmpty() ? " " + LastResort.of(view) : "";

@@ -1,14 +1,16 @@
 package io.slotkeeper.core.decide;
 
 /**
- * When the leader acts by itself.
+ * The settings for automatic failovers.
  *
- * @param minIntervalMillis least time between two failovers of one shard, 0 to 3600000; guards against a crash loop that
- *     would use up the replicas one after the other
- * @param maxLagBytes a replica that is further behind is not promoted by itself, 0 or more
- * @param maxFailureRatio above this share of silent hosts, more than 0 to 1, silence is thought to be the leader's own
- * @param maxLeaderLagMillis above this delay of its own event loop the leader mistrusts silence, 10 or more
- * @param promotePartitioned whether a primary is replaced that a replica's agent still reaches, after its lease is over
+ * @param minIntervalMillis the minimum time between two failovers of one shard, 0 to 3600000; slows down a crash loop
+ *     that would take out one replica after another
+ * @param maxLagBytes the replication lag above which a replica is not promoted automatically, 0 or more
+ * @param maxFailureRatio the share of silent hosts above which the leader suspects that it is cut off itself; more than
+ *     0 and at most 1
+ * @param maxLeaderLagMillis the event loop delay above which the leader does not act on missing heartbeats, 10 or more
+ * @param promotePartitioned whether to replace a silent primary after its lease has expired, even if a replica's agent
+ *     can still reach it
  */
 public record FailoverSettings(
         long minIntervalMillis,
@@ -38,12 +40,12 @@ public record FailoverSettings(
         return new FailoverSettings(1000, 256L * 1024 * 1024, 0.5, 250, false);
     }
 
-    /** A copy with another least time between two failovers of a shard. */
+    /** Returns a copy with a different minimum time between two failovers of a shard. */
     public FailoverSettings withMinIntervalMillis(long millis) {
         return new FailoverSettings(millis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned);
     }
 
-    /** A copy that replaces partitioned primaries, or not. */
+    /** Returns a copy with a different policy for partitioned primaries. */
     public FailoverSettings withPromotePartitioned(boolean promote) {
         return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promote);
     }

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What the guards look at beside the shard itself.
+ * The inputs of the failover guards, other than the shard's own state.
  *
- * @param sinceLastFailoverMillis time since the shard's last failover; empty when there was none
- * @param leader how far the leader may trust what it does not hear
- * @param leaseLeftMillis how long the old primary may still accept writes although nobody hears it; 0 when it cannot
- * @param primariesByZone number of primaries of other shards by zone
- * @param barred replicas that are not promoted although nothing else is wrong with them
- * @param paused somebody has paused failovers for maintenance
+ * @param sinceLastFailoverMillis the time since the shard's last failover; empty if there was none
+ * @param leader the leader's own health, which determines whether it may act on missing heartbeats
+ * @param leaseLeftMillis how long a silent primary may still accept writes; 0 if its lease has certainly expired
+ * @param primariesByZone the number of other shards' primaries in each zone
+ * @param barred replicas that must not be promoted although they are otherwise healthy
+ * @param paused whether the operator has paused failovers for maintenance
  */
 public record GuardContext(
         OptionalLong sinceLastFailoverMillis,
@@ -22,11 +22,11 @@ public record GuardContext(
         Map<NodeId, Exclusion> barred,
         boolean paused) {
     /**
-     * The leader's own state.
+     * The leader's own health.
      *
-     * @param silentHosts share of the hosts of the map from which no agent is heard, 0 to 1
-     * @param lagMillis longest delay of its own event loop within the time after which silence counts
-     * @param confirmed a majority of the coordinators has confirmed its leadership lately
+     * @param silentHosts the share of hosts in the slot map on which all agents are silent, 0 to 1
+     * @param lagMillis the longest delay of the leader's event loop within the last silence timeout
+     * @param confirmed whether a quorum of coordinators has recently confirmed the leadership
      */
     public record Leader(double silentHosts, long lagMillis, boolean confirmed) {}
 }

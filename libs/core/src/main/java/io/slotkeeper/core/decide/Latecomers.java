@@ -6,21 +6,23 @@ import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
 /**
- * Replicas that are waited for before another is promoted. An elected node's data counts, so a latecomer would copy it and lose what it has more.
+ * Decides whether a failover must wait for another replica that may have more data. The promoted node's data becomes
+ * authoritative, so a replica that comes up later would do a full sync and lose its extra writes.
  *
  * <pre>
- * the candidate                        waits for a replica that
- * is not known to have every write     a new leader has yet to hear
- * holds what it has read from disk     runs and has not told what it holds; or is down, in the primary's first minute
+ * if the candidate                        the failover waits for a replica that
+ * is not known to have all writes         has not yet sent a heartbeat to a new leader
+ * has only data that it loaded from disk  is running but has not reported its data, or is down
+ *                                         during the first minute after the primary's start
  * </pre>
  */
 public final class Latecomers {
-    /** For so long after a primary's start a replica that is down may be on its way. */
+    /** How long after a primary's start a replica that is down may still be starting too. */
     public static final long STARTING_MILLIS = 60_000;
 
     private Latecomers() {}
 
-    /** Why the best of the replicas that are up is not promoted yet. */
+    /** Returns the reason to postpone the promotion of the best available replica, if there is one. */
     static Optional<SkipReason> objection(ShardView view, NodeSight candidate) {
         for (NodeSight other : view.replicas()) {
             if (!other.id().equals(candidate.id()) && isAwaited(view, candidate, other)) {
@@ -35,7 +37,8 @@ public final class Latecomers {
             return other.isUnheard() && view.lagBytes(candidate) != 0;
         }
         if (other.isUp()) {
-            // Its first report comes before its lineage, without which it ranks last.
+            // A node's first report arrives before its replication history, and the node ranks last without that
+            // history.
             return other.dataAwaited();
         }
         return other.runsUnasked() || (!other.isSupplanted() && hasJustStarted(view.primary()));

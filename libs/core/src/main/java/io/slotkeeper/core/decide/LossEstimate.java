@@ -5,22 +5,22 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.protocol.NodeView;
 import java.util.Optional;
 
-/** Estimates how many acknowledged writes a failover to a replica loses. Pure. */
+/** Estimates how many acknowledged writes a failover to a given replica loses. All methods are pure functions. */
 public final class LossEstimate {
     private LossEstimate() {}
 
     /**
-     * The bytes that the replica lacked at the primary's last heartbeat, or -1 if that is unknown. The offset of a restarted primary says nothing
-     * about the writes that its previous process had.
+     * Returns the replica's lag in bytes at the primary's last heartbeat, or -1 if it is unknown. The lag is unknown
+     * for a restarted primary, whose offset does not reflect the writes of its previous process.
      */
     public static long bytes(ShardView view, NodeSight replica) {
         return view.isPrimaryUnverified() ? -1 : view.lagBytes(replica);
     }
 
-    /** The sentence for the history that reports the loss of an automatic failover. */
+    /** Returns the sentence that reports the loss of an automatic failover in the history. */
     public static String summary(long bytes) {
         if (bytes < 0) {
-            return "Writes that it had not received are lost; the amount is unknown.";
+            return "Writes that the new primary had not received are lost; the amount is unknown.";
         }
         return bytes == 0
                 ? "Writes after the old primary's last heartbeat may be lost."
@@ -28,34 +28,31 @@ public final class LossEstimate {
                         + " bytes of writes before the old primary's last heartbeat, and any after it, may be lost.";
     }
 
-    /** How old the replica's data is, and what is lost with the primary. */
+    /** Describes what a manual failover to the replica loses, and how old the replica's data is. */
     public static String text(ShardView view, NodeSight replica) {
         NodeView state = replica.view().orElseThrow();
         Optional<NodeView> primary = view.primary().view();
         String name = replica.name();
         if (primary.isEmpty()) {
-            return name + " holds " + keys(state) + "; nobody has heard of the primary, so what is lost is not known.";
+            return name + " holds " + keys(state) + ". The data loss is unknown, because the leader has received no report on the primary.";
         }
         String former = view.primary().name();
         long lag = view.lagBytes(replica);
         if (!state.synced()) {
-            return name + " has not had a whole copy of " + former + " since it started: it holds " + keys(state)
-                    + ", and " + former + " had " + primary.get().keys() + ". What it lacks is lost.";
+            return name + " has not completed a full sync from " + former + " since it started: it holds " + keys(state) + ", and " + former + " had " + primary.get().keys() + ". Writes that it has not received are lost.";
         }
         if (lag < 0) {
-            return name + " holds " + keys(state) + " of another history than " + former + ", which had "
-                    + primary.get().keys() + "; what it lacks is lost, and nobody can tell how much that is.";
+            return name + " holds " + keys(state) + " from a different replication history than " + former + ", which had " + primary.get().keys() + ". Writes that it has not received are lost; the amount is unknown.";
         }
         if (view.isPrimaryUnverified()) {
             return former + " has restarted, and its data is not verified. " + summary(-1);
         }
         if (lag == 0) {
-            return "Nothing is lost that the leader had heard of.";
+            return "The replica had all writes up to the primary's last heartbeat.";
         }
         String age =
-                replica.isCutOff() ? name + " had received nothing for " + replica.cutOffMillis() / 1000 + " s: " : "";
-        return age + "the last " + lag + " bytes of writes of " + former
-                + " are lost, as far as the leader had heard of them.";
+                replica.isCutOff() ? name + " had been disconnected from its primary for " + replica.cutOffMillis() / 1000 + " s. " : "";
+        return age + "The last " + lag + " bytes of writes on " + former + " are lost, measured at its last heartbeat.";
     }
 
     private static String keys(NodeView state) {

@@ -15,16 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ranks the replicas that nothing excludes: by replication offset, then those that would accept writes, those with the oldest server version, the
- * zone with the fewest primaries, and the lowest node id. While the primary is up with its data no write is at stake, so accepting writes and the
- * version come before the offset. Pure.
+ * Ranks the replicas that are eligible for promotion. This is a pure function. The criteria are, in order:
+ *
+ * <ol>
+ *   <li>the highest replication offset;
+ *   <li>the ability to accept writes;
+ *   <li>the oldest server version;
+ *   <li>the zone with the fewest primaries;
+ *   <li>the lowest node ID.
+ * </ol>
+ *
+ * <p>While the primary is up with its data, no write can be lost, so criteria 2 and 3 come before the offset.
  *
  * @param view the shard
- * @param maxLagBytes exclude replicas further behind than this
- * @param primariesByZone number of primaries of other shards by zone
- * @param barred replicas that are not promoted although nothing else is wrong with them
- * @param lastResort whether replicas count that were not linked to the primary since they started: what they have read from disk may
- *     be old; the others come first
+ * @param maxLagBytes the replication lag above which a replica is excluded
+ * @param primariesByZone the number of other shards' primaries in each zone
+ * @param barred replicas that must not be promoted although they are otherwise healthy
+ * @param lastResort whether to include replicas that have not synced with the primary since they started. Their data
+ *     from disk may be old, so synced replicas are preferred
  */
 public record ReplicaRanking(
         ShardView view,
@@ -32,10 +40,10 @@ public record ReplicaRanking(
         Map<String, Integer> primariesByZone,
         Map<NodeId, Exclusion> barred,
         boolean lastResort) {
-    /** The least that Redis takes for {@code repl-backlog-size}. */
+    /** The minimum value that Redis accepts for {@code repl-backlog-size}. */
     private static final long SHORTEST_BACKLOG_BYTES = 16_384;
 
-    /** Replicas that can be promoted, best first. */
+    /** Returns the replicas that can be promoted, best first. */
     public List<NodeSight> eligible() {
         Comparator<NodeSight> best = Comparator.comparing((NodeSight replica) -> lastResort && holdsKeys(replica))
                 .thenComparingLong(replica -> lastResort ? covered(replica) : 0)
@@ -56,7 +64,10 @@ public record ReplicaRanking(
                 .toList();
     }
 
-    /** No other replica runs an older server, which could not load a full sync from this one. */
+    /**
+     * Returns whether no other replica runs an older server version, which could not load a full sync from the
+     * candidate.
+     */
     private boolean servesAllReplicas(NodeSight candidate) {
         return VersionSkew.olderThan(view, candidate).stream().allMatch(view.primary()::equals);
     }
@@ -65,7 +76,10 @@ public record ReplicaRanking(
         return replica.view().filter(view -> view.keys() > 0).isPresent();
     }
 
-    /** Offsets of data from different disks cannot be compared, their lineages can. */
+    /**
+     * Returns how many replicas' replication histories this replica's history covers. Offsets of data from different
+     * disks cannot be compared, but replication histories can.
+     */
     private long covered(NodeSight replica) {
         Optional<Lineage> lineage = replica.data().flatMap(DataReport::lineage);
         return view.replicas().stream()
@@ -78,16 +92,22 @@ public record ReplicaRanking(
         return replica.view().filter(NodeView::synced).isPresent();
     }
 
-    /** The primary is up without its data, and this replica is empty or has synced from the restarted process. */
+    /**
+     * Returns whether the replica offers nothing over a primary that is up without its data: the replica is empty, or
+     * has already synced from the restarted process.
+     */
     private boolean isNoBetter(NodeSight replica, NodeView state) {
         return view.primary().isUp()
                 && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && Evidence.restartedEmpty(view)));
     }
 
     /**
-     * It was to copy the primary anew, has deleted all it had, and has got nothing yet: perhaps because it cannot read what a newer
-     * version sends. It stands at the very beginning then, further behind than any backlog is short. A leader that has never heard the
-     * primary goes by the offset alone: servers tell 1 for "none", and no command is that short.
+     * Returns whether the replica has flushed its data for a full sync and has loaded nothing since, perhaps because it
+     * cannot read the RDB of a newer version. Such a replica is at the start of the stream, and lags by more than the
+     * smallest possible backlog.
+     *
+     * <p>If the leader has no report on the primary, the offset alone decides: servers report offset 1 for "no offset",
+     * and no command is only one byte long.
      */
     private boolean isEmptied(NodeSight replica, NodeView state) {
         long lag = view.lagBytes(replica);
@@ -96,14 +116,17 @@ public record ReplicaRanking(
                 && view.primary().view().map(primary -> primary.keys() > 0).orElse(state.offset() == 1);
     }
 
-    /** A primary without clients writes nothing but signs of life. */
+    /**
+     * Returns whether the replica has missed real writes. An idle primary sends only PINGs, which also advance the
+     * offset.
+     */
     private boolean lacksWrites(NodeSight replica) {
         long signsOfLife = replica.cutOffMillis() / 1000 + 2;
         long lag = view.lagBytes(replica);
         return lag < 0 || lag > signsOfLife * NodeView.SIGN_OF_LIFE_BYTES;
     }
 
-    /** Why a replica cannot be promoted; empty when it can. */
+    /** Returns why the replica cannot be promoted; empty if it is eligible. */
     public Optional<Exclusion> exclusion(NodeSight replica) {
         if (!replica.agentAlive()) {
             return Optional.of(Exclusion.AGENT_SILENT);

@@ -1,33 +1,33 @@
 package io.slotkeeper.core.decide;
 
-/** Why a diagnosis that calls for a promotion is not acted on. The names are stable. */
+/** The reasons why a failover is skipped although a finding calls for it. The names are stable. */
 public enum SkipReason {
-    /** Somebody works on the cluster and has asked for peace. */
+    /** The operator has paused automatic failovers. */
     MAINTENANCE_PAUSE("failovers are paused for maintenance"),
-    /** The shard was failed over a moment ago. */
+    /** The shard's last failover is too recent. */
     MIN_INTERVAL("the shard was failed over less than failover-min-interval ago"),
-    /** No replica may be promoted. */
-    NO_ELIGIBLE_REPLICA("no replica can take over"),
-    /** Every replica is further behind than allowed. */
-    REPLICAS_LAG("every replica lags more than max-lag-bytes behind"),
-    /** A replica that is not up yet may hold more than those that are. */
-    REPLICA_AWAITED("a replica that may hold more is about to come up"),
-    /** The old primary may still accept writes somewhere. */
-    LEASE_NOT_OVER("the old primary may accept writes until its lease is over for certain"),
-    /** The policy leaves a primary alone that a part of the cluster still reaches. */
+    /** No replica is eligible for promotion. */
+    NO_ELIGIBLE_REPLICA("no replica can be promoted"),
+    /** The replicas that are otherwise eligible lag too far behind. */
+    REPLICAS_LAG("the replication lag of every available replica exceeds max-lag-bytes"),
+    /** A replica that is not up yet may have more data than the available replicas. */
+    REPLICA_AWAITED("waiting for another replica that may have newer data"),
+    /** The old primary may still accept writes on the other side of a partition. */
+    LEASE_NOT_OVER("the old primary may still accept writes until its lease has expired"),
+    /** By policy, a primary that part of the cluster can still reach is not replaced. */
     PARTITION_POLICY("a replica still reaches the primary, and promote-partitioned is off"),
-    /** The old primary hangs and cannot be made to refuse writes. */
+    /** The old primary hangs and cannot be fenced. */
     CANNOT_FENCE(
-            "the old primary's agent may not kill its process; restart that container or process by its own means"),
-    /** The leader has not heard from a majority of the coordinators lately. */
-    LEADER_ISOLATED("the leader itself is not sure to lead: a majority of the coordinators has not confirmed it"),
-    /** The leader's own event loop is late. */
-    LEADER_OVERLOADED("the leader itself is too slow to trust the silence of others"),
+            "the old primary cannot be fenced, because its agent cannot kill the process; restart the process or its container manually"),
+    /** A quorum of coordinators has not confirmed the leadership recently. */
+    LEADER_ISOLATED("the leader may be isolated, because a quorum of coordinators has not confirmed its leadership"),
+    /** The leader's own event loop is delayed. */
+    LEADER_OVERLOADED("the leader is overloaded, so the missing heartbeats may only be delayed"),
     /** Too many agents are silent at once. */
     MASS_SILENCE(
-            "so many hosts are silent at once that the leader itself may be cut off; it waits until the lease is over"),
-    /** The shard is not in a state to elect a primary. */
-    ELECTION_OPEN("another promotion of the shard is under way");
+            "so many hosts have stopped sending heartbeats that the leader itself may be cut off; it waits until the old primary's lease has expired"),
+    /** The shard is not active, so no election can start. */
+    ELECTION_OPEN("another failover or switchover of the shard is in progress");
 
     private final String text;
 

@@ -2,20 +2,19 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.request.RefusalCode;
 
-/** Why an election was given up. The names are stable: they stand in the history. */
+/** The reasons why an election is aborted. The names are stable, because they are stored in the history. */
 public enum AbortCode {
     PROMOTION_FAILED("The replica could not be promoted", RefusalCode.REPLICA_DOWN),
-    CANDIDATE_GONE("The replica to be promoted is gone itself", RefusalCode.REPLICA_DOWN),
-    FENCE_FAILED("The old primary could not be made to refuse writes", RefusalCode.PRIMARY_NOT_FENCED),
-    PAUSE_FAILED("The primary's writes could not be paused", RefusalCode.PRIMARY_DOWN),
-    HISTORY_CHANGED("The replica does not follow the process that the primary is now", RefusalCode.REPLICA_NOT_IN_SYNC),
+    CANDIDATE_GONE("The replica that was chosen for promotion has failed", RefusalCode.REPLICA_DOWN),
+    FENCE_FAILED("The old primary could not be fenced", RefusalCode.PRIMARY_NOT_FENCED),
+    PAUSE_FAILED("Writes on the primary could not be paused", RefusalCode.PRIMARY_DOWN),
+    HISTORY_CHANGED("The replica is not in sync with the primary's current process", RefusalCode.REPLICA_NOT_IN_SYNC),
     SWITCHOVER_TIMED_OUT(
-            "The switchover did not finish before its deadline and was undone; the old primary goes on",
+            "The switchover missed its deadline and was rolled back, so the old primary keeps its role",
             RefusalCode.TIMED_OUT),
-    /** The only end of a switchover that may lose acknowledged writes. */
+    /** The only outcome of a switchover that may lose acknowledged writes. */
     CANDIDATE_CUT_OFF(
-            "The replica died or was cut off in the moment of its promotion; the old primary goes on. Writes that the replica"
-                    + " accepted in that moment, if any, are lost",
+            "The replica crashed or became unreachable during its promotion, so the old primary keeps its role. Writes that the replica" + " accepted as a primary, if any, are lost",
             RefusalCode.TIMED_OUT);
 
     private final String text;
@@ -30,12 +29,15 @@ public enum AbortCode {
         return text;
     }
 
-    /** The replica itself is to blame, so another one should be tried first. One that was gone and is back is judged by what it holds. */
+    /**
+     * Returns whether the replica itself caused the abort, so that another replica should be tried first. A replica
+     * that was down and has come back is judged only by its data.
+     */
     boolean blamesCandidate() {
         return this == PROMOTION_FAILED;
     }
 
-    /** What the person who asked for the promotion is told. */
+    /** Returns the refusal code for the request that asked for the promotion. */
     public RefusalCode refusal() {
         return refusal;
     }

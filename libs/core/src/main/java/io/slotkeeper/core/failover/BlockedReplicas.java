@@ -20,12 +20,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Stops a script that blocks a replica while the shard cannot go on without that replica: no other one can be promoted, or a restarted primary has to
- * be compared with it. At any other time a long script on a replica is left alone. Belongs to one leadership.
+ * Kills a script that blocks a replica when the shard needs that replica: no other replica can be promoted, or a
+ * restarted primary's data must be compared with it. At any other time, a long-running script on a replica is left
+ * alone. An instance belongs to one leadership.
  */
 final class BlockedReplicas {
     private static final long EVERY_MILLIS = 1000;
-    /** Above the default busy-reply-threshold of 5 s. */
+    /** Longer than the default {@code busy-reply-threshold} of 5 s. */
     private static final long TIMEOUT_MILLIS = 8000;
 
     private final LoopContext context;
@@ -36,7 +37,9 @@ final class BlockedReplicas {
         this.context = context;
     }
 
-    /** Whether a replica could be promoted in place of a blocked one, as far as heartbeats show. */
+    /**
+     * Returns whether another replica could be promoted instead of a blocked one, according to the latest heartbeats.
+     */
     static boolean hasAlternative(ClusterModel cluster, ShardView view) {
         ReplicaRanking ranking = new ReplicaRanking(
                 view, cluster.options().failover().maxLagBytes(), Map.of(), cluster.notPromotable(), false);
@@ -73,8 +76,7 @@ final class BlockedReplicas {
                         Effect.Note.Level.WARNING,
                         shard,
                         "SCRIPT_KILLED",
-                        "A read-only script blocked replica " + replica.label() + " and was stopped, because shard "
-                                + shard + " needs that replica.");
+                        "Killed a read-only script that blocked replica " + replica.label() + ", because shard " + shard + " needs that replica.");
             }
         });
     }

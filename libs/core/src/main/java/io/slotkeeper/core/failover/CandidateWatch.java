@@ -8,11 +8,17 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.record.Election;
 
-/** Checks that the candidate of a failover is still the node that was elected: the same process, with the same data, and responsive. */
+/**
+ * Checks that the candidate of a failover is still the node that was elected: the same process, with the same data, and
+ * still responsive.
+ */
 final class CandidateWatch {
-    /** Agents report ten times a second. */
+    /** The maximum age of the candidate's last heartbeat. Agents send ten heartbeats a second. */
     private static final long HEARD_WITHIN_MILLIS = 500;
-    /** The candidate has the most data, so a slow command on it is waited for this long. */
+    /**
+     * How long to wait for a slow command on the candidate. The wait is worthwhile because the candidate has the most
+     * data.
+     */
     private static final long BLOCKED_MILLIS = 2000;
 
     private final LoopContext context;
@@ -20,10 +26,14 @@ final class CandidateWatch {
     private final Shard shard;
     private final Node candidate;
     private final long beganNanos;
-    /** The candidate's process: a later one may have started with older data. */
+    /** The run ID of the elected process. A later process may have started with older data. */
     private String runId;
 
-    /** @param runId empty if an earlier leader chose the candidate */
+    /**
+     * Starts watching the candidate of an election.
+     *
+     * @param runId the run ID of the elected process; empty if an earlier leader chose the candidate
+     */
     CandidateWatch(LoopContext context, Election election, Shard shard, String runId) {
         this.context = context;
         this.election = election;
@@ -33,7 +43,7 @@ final class CandidateWatch {
         this.runId = runId;
     }
 
-    /** Returns the run id of the process to promote; the current one if none was chosen before. */
+    /** Returns the run ID of the process to promote. Pins the current process if none was chosen before. */
     String pinProcess() {
         if (runId.isEmpty()) {
             runId = context.sight(candidate).runId();
@@ -46,21 +56,31 @@ final class CandidateWatch {
         return !runId.isEmpty() && !current.isEmpty() && !current.equals(runId);
     }
 
-    /** After a pause of this leader the candidate may run as another process, which holds less. */
+    /**
+     * Returns whether the candidate's last heartbeat is recent. If this leader was stalled, the candidate may have
+     * restarted with less data in the meantime.
+     */
     boolean isHeard() {
         return context.sessionOf(candidate)
                 .filter(session -> context.now().millisSince(session.heardNanos()) <= HEARD_WITHIN_MILLIS)
                 .isPresent();
     }
 
-    /** The candidate does not answer, as with an endless script, and another replica could take over. */
+    /**
+     * Returns whether the candidate does not answer, for example because of an endless script, while another replica
+     * could take over.
+     */
     boolean isBlocked() {
         return context.sight(candidate).isBlocked()
                 && context.now().millisSince(beganNanos) >= BLOCKED_MILLIS
                 && BlockedReplicas.hasAlternative(context, context.view(shard));
     }
 
-    /** This leader does not know the process that was chosen, and another one may run by now. The former primary writes no more. */
+    /**
+     * Returns whether the candidate may have lost data since its election. This check applies only if this leader does
+     * not know which process was elected, so that the candidate may have restarted unnoticed. The old primary accepts
+     * no more writes, so the lag cannot have grown for another reason.
+     */
     boolean hasLessThanWhenElected() {
         NodeSight sight = context.sight(candidate);
         Node former = shard.node(election.former()).orElseThrow();
@@ -74,7 +94,10 @@ final class CandidateWatch {
                                 && context.view(shard).lagBytes(sight) > Math.max(0, election.estimatedLossBytes())));
     }
 
-    /** The loss was estimated before the old primary restarted, so its offset no longer shows what the candidate lacks. */
+    /**
+     * Returns whether the old primary has restarted since the loss was estimated. Its offset then no longer shows which
+     * writes the candidate lacks.
+     */
     private boolean hasFormerRestarted() {
         return election.estimatedLossBytes() >= 0 && context.view(shard).isPrimaryUnverified();
     }

@@ -9,16 +9,20 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 
 /**
- * Tells of a failover that came too late. A primary without the sync guard in its file feeds replicas until its agent has connected: one
- * that was elected for its data may have copied the empty node since its last report.
+ * Records the data loss when a failover comes too late. A restarted primary without the boot guard in its config file
+ * serves full syncs until its agent connects. A replica that was elected for its data may therefore have synced from
+ * the empty primary since its last report.
  */
 final class EmptySuccessor {
-    /** An earlier restart is not what this failover is about. */
+    /** The maximum age of a restart that is attributed to this failover. */
     private static final long RECENT_MILLIS = 60_000;
 
     private EmptySuccessor() {}
 
-    /** The candidate has just said that it is primary. */
+    /**
+     * Records the loss if the candidate, which has just reported its promotion, is empty and the old primary had keys
+     * before a recent restart.
+     */
     static void tellOf(LoopContext context, String shard, Node candidate, Node former) {
         if (context.sight(candidate).view().filter(view -> view.keys() == 0).isEmpty()) {
             return;
@@ -35,10 +39,6 @@ final class EmptySuccessor {
                         Effect.Note.Level.WARNING,
                         shard,
                         "PRIMARY_RESTARTED",
-                        former.label() + " has restarted, and " + candidate.label()
-                                + " takes over without any key: the "
-                                + keys + " keys of shard " + shard
-                                + " are lost unless they were deleted. No replica copies a restarted primary"
-                                + " that starts with " + BootGuard.arguments(0) + "."));
+                        former.label() + " has restarted, and " + candidate.label() + " was promoted with no keys. The " + keys + " keys of shard " + shard + " are lost, unless clients deleted them. To keep replicas from syncing from a restarted primary," + " start the servers with " + BootGuard.arguments(0) + "."));
     }
 }

@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Spaces out failovers of a shard that are given up one after the other. As many as the shard has replicas follow each
- * other at once, since each may need only the next candidate; from then on the pause doubles, up to
- * {@link #LONGEST_MILLIS}. A cause that does not go away would else be tried, written down and published at the rate of the
- * log, and push everything else out of the history.
+ * Applies exponential backoff to a shard whose failovers keep being aborted. The first retries, one for each replica,
+ * start at once, because the next candidate may succeed. After that the delay doubles, up to {@link #LONGEST_MILLIS}.
+ *
+ * <p>Without the backoff, a persistent cause would be retried, recorded and published as fast as the Raft log commits,
+ * and would push all other events out of the history.
  */
 final class FailoverBackoff {
     static final long LONGEST_MILLIS = 30_000;
@@ -42,9 +43,9 @@ final class FailoverBackoff {
     }
 
     /**
-     * A record was applied.
+     * Counts an aborted failover, and resets the count when a primary is activated.
      *
-     * @param before the state before it, which still has the election that it ends
+     * @param before the state before the record, which still contains the election that the record ends
      */
     void applied(SlotMapRecord record, ClusterState before) {
         if (record instanceof PrimaryActivated activated) {

@@ -18,32 +18,48 @@ import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
 /**
- * A failover after its election was committed.
+ * Carries out a failover after its election is committed: first it makes sure that the old primary accepts no writes,
+ * then it promotes the candidate.
  *
  * <pre>
- * FENCING    the old primary answers:   order Fence; done, or the node is gone → PROMOTING; not done → give up
- *            it hangs, or somebody wants another although it is only busy: order KillNode; the same
- *            its lease is waited out:   over, and its agent is lost still → PROMOTING
- *            its agent is lost, or it has hung for long, and it was never seen gone → give up
- * PROMOTING  another node claims slots: order Fence first; it may be a primary of before that has come back
- *            order Promote;             done → activate; not done → abort; unknown, or promised to the old one → again
- * any time   the candidate reports to be primary → activate; it is gone, has restarted or is blocked ({@link CandidateWatch}) → give up
- *            its agent is lost: no Promote was ordered → abort; else see {@link SilentCandidate}
- * give up    a Promote may be on its way: order Report to the candidate, with the next epoch so that no delayed Promote
- *            can follow it; then abort, unless it is primary
+ * phase      condition                                       action
+ * FENCING    the old primary answers                         send Fence
+ *            it hangs, or it is busy and the operator        send KillNode
+ *            requested the failover
+ *            the command succeeds, or the process is down    go to PROMOTING
+ *            the command fails                               give up
+ *            its lease has expired, its agent is still lost  go to PROMOTING
+ *            it was never seen down, and its agent is lost   give up
+ *            or it has hung for too long
+ * PROMOTING  another node accepts writes for the slots       send Fence to that node first; it may be an
+ *                                                            earlier primary that has come back
+ *            otherwise                                       send Promote
+ *            Promote succeeds                                activate the new primary
+ *            Promote fails                                   abort
+ *            the outcome is unknown, or the candidate has    retry
+ *            granted the old primary a peer lease
+ * any        the candidate reports that it is a primary      activate the new primary
+ *            it is down, has restarted or is blocked         give up; see {@link CandidateWatch}
+ *            its agent is lost, and no Promote was sent      abort
+ *            its agent is lost after a Promote was sent      see {@link SilentCandidate}
  * </pre>
  *
- * An order whose outcome is unknown is repeated as long as the old primary is harmless: to give the candidate up and elect
- * another while it may be primary already would make two of them. When it is harmless no more, the candidate decides: it is
- * asked, and a promotion of this election can follow no more.
+ * <p>Giving up aborts the election at once if no Promote was sent. Otherwise the leader first sends the candidate a
+ * Report command with the next shard epoch, so that its agent rejects any delayed Promote. The election is then
+ * aborted, unless the reply shows that the candidate is a primary.
+ *
+ * <p>A Promote with an unknown outcome is retried as long as the old primary is known to accept no writes. Electing
+ * another replica instead could cause a split-brain, because the candidate may already be a primary. When the old
+ * primary may accept writes again, the leader gives up as described above, and the candidate's reply decides the
+ * outcome.
  */
 final class FailoverRun extends PromotionRun {
     private static final long ATTEMPT_MILLIS = 2000;
     private static final long RETRY_AFTER_MILLIS = 100;
     private static final long FENCE_WITHIN_MILLIS = 3000;
     /**
-     * What an agent has said of a dead or fenced process counts for so long: another one may run since, which refuses writes for its
-     * first two seconds only, and is fenced only by an agent that lives.
+     * How long a report that the old primary is down or fenced remains valid. A new process may have started since the
+     * report. That process rejects writes only for its first two seconds, and after that only a live agent fences it.
      */
     private static final long WORD_COUNTS_MILLIS = 1500;
 
@@ -54,18 +70,18 @@ final class FailoverRun extends PromotionRun {
     private boolean ordering;
     private boolean sealing;
     private boolean waitsForConfirmation;
-    /** The process of the old primary that was fenced or killed by order; empty while there is none. */
+    /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
     private String fencedRun = "";
-    /** The process of the old primary that accepts no writes for certain; empty while there is none. */
+    /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
     private String harmlessRun = "";
 
-    /** A Promote may be on its way, of this leader or of the one before. */
+    /** Whether a Promote from this leader or the previous one may be in flight. */
     private boolean mayBeOrdered;
-    /** A Promote may have been carried out without our knowing. */
+    /** Whether a Promote may have succeeded without this leader's knowledge. */
     private boolean mayBePromoted;
 
     private long lastAttemptNanos;
-    /** After this no order to promote is carried out, of this leader or of the one before. */
+    /** The latest deadline of any Promote from this leader or the previous one. */
     private long lastOrderNanos;
 
     private Optional<Moment> promoteSent = Optional.empty();
@@ -112,11 +128,11 @@ final class FailoverRun extends PromotionRun {
         } else if (context.sight(candidate).isGone()) {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
         } else if (!mayBeOrdered && context.sight(candidate).agentLost()) {
-            abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " is silent");
+            abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " has stopped sending heartbeats");
         } else if (watch.hasRestarted()) {
-            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted, and may hold older data");
+            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted and may have older data");
         } else if (watch.isBlocked()) {
-            giveUp(AbortCode.PROMOTION_FAILED, candidate.address() + " does not answer, and another replica does");
+            giveUp(AbortCode.PROMOTION_FAILED, candidate.address() + " does not answer, and another replica is available");
         } else if (!ordering && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
             advance();
         }
@@ -141,18 +157,21 @@ final class FailoverRun extends PromotionRun {
         } else if (isHarmless(old)) {
             pretender().ifPresentOrElse(this::fence, this::promote);
         } else if (old.agentLost() && !(isByLease() && isUnreachable())) {
-            giveUpInTime(isByLease() ? FENCE_WITHIN_MILLIS : -1, "its agent is silent");
+            giveUpInTime(isByLease() ? FENCE_WITHIN_MILLIS : -1, "its agent has stopped sending heartbeats");
         } else {
             giveUpInTime(old.agentLost() ? Long.MAX_VALUE : FENCE_WITHIN_MILLIS, "it does not answer");
         }
     }
 
-    /** Who asks for a failover does not want to wait until a busy primary has come to its end, or its agent to a connection. */
+    /**
+     * Returns whether the old primary must be killed because it cannot be fenced. A manual failover does not wait for a
+     * busy primary to finish, or for its agent to reconnect to it.
+     */
     private boolean mustBeKilled(NodeSight old) {
         return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.isToBeKilled(old));
     }
 
-    /** Another node of the shard that accepts writes for its keys. */
+    /** Returns another node of the shard that accepts writes for the shard's keys, if there is one. */
     private Optional<NodeSight> pretender() {
         return context.view(shard).replicas().stream()
                 .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
@@ -167,7 +186,7 @@ final class FailoverRun extends PromotionRun {
             if (!isEnding() && outcome.done()) {
                 advance();
             } else if (!isEnding()) {
-                giveUpInTime(FENCE_WITHIN_MILLIS, pretender.name() + " claims its slots: " + outcome.text());
+                giveUpInTime(FENCE_WITHIN_MILLIS, pretender.name() + " still claims the shard's slots: " + outcome.text());
             }
         });
     }
@@ -180,13 +199,14 @@ final class FailoverRun extends PromotionRun {
     }
 
     /**
-     * It accepts no writes: looked at again before every order to promote, whatever was ordered before. One that was seen gone
-     * refuses them long enough after its start, if it is back at all.
+     * Returns whether the old primary certainly accepts no writes. This is checked again before every Promote,
+     * regardless of earlier commands. A process that was recently seen down qualifies, because a restarted server
+     * rejects writes for long enough after its start.
      */
     private boolean isHarmless(NodeSight old) {
         if (!old.agentAlive()
                 && context.lagMillis() > context.options().failover().maxLeaderLagMillis()) {
-            // What has happened meanwhile is still to be heard.
+            // The leader was stalled, and may not have processed the agent's latest heartbeats yet.
             return false;
         }
         boolean seenGone = old.isGone() || (!harmlessRun.isEmpty() && harmlessRun.equals(old.runId()));
@@ -203,7 +223,9 @@ final class FailoverRun extends PromotionRun {
         return heardNanos + WORD_COUNTS_MILLIS * 1_000_000;
     }
 
-    /** The evidence still holds. A node whose agent alone is silent is nobody's to replace. */
+    /**
+     * Returns whether the old primary is still unreachable. A node is never replaced only because its agent is silent.
+     */
     private boolean isUnreachable() {
         return ShardAnalyzer.analyze(context.view(shard)).stream()
                 .map(Finding::code)
@@ -213,12 +235,15 @@ final class FailoverRun extends PromotionRun {
                                         || context.options().failover().promotePartitioned())));
     }
 
-    /** A fence ends with the process: one that has come after it is fenced anew. */
+    /**
+     * Returns whether the old primary's current process is fenced. A fence ends with its process, so a restarted node
+     * must be fenced again.
+     */
     private boolean isFenced(NodeSight old) {
         return !fencedRun.isEmpty() && fencedRun.equals(old.runId());
     }
 
-    /** Only of a process that was seen gone, never of one that may have come after it. */
+    /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
     private void noteIfGone(NodeSight old) {
         if (old.isGone()) {
             harmlessRun = old.runId();
@@ -250,7 +275,7 @@ final class FailoverRun extends PromotionRun {
             harmlessRun = fencedRun;
             advance();
         } else if (outcome.kind() == CommandOutcome.Kind.STALE) {
-            // It will never be accepted: the agent has heard of a later decision.
+            // A retry cannot succeed: the agent has seen a newer term or shard epoch.
             giveUp(AbortCode.FENCE_FAILED, outcome.text());
         } else if (outcome.kind() == CommandOutcome.Kind.NOT_DONE
                 && !context.sight(former).isGone()) {
@@ -295,7 +320,7 @@ final class FailoverRun extends PromotionRun {
             return;
         }
         if (watch.hasLessThanWhenElected()) {
-            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may hold less than when it was chosen");
+            giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may have lost data since it was chosen");
             return;
         }
         String candidateRun = watch.pinProcess();
@@ -310,7 +335,10 @@ final class FailoverRun extends PromotionRun {
         });
     }
 
-    /** A leader that was deposed orders no promotion for long: its successor may give a silent candidate up. */
+    /**
+     * Returns whether a recent confirmation or commit proves this leadership. A deposed leader must soon stop sending
+     * Promote commands, because its successor may give up on a silent candidate.
+     */
     private boolean hasJustLed() {
         boolean ownDecision = !times.candidateRun().isEmpty();
         return leases.isLeadershipFresh()
@@ -333,15 +361,15 @@ final class FailoverRun extends PromotionRun {
         }
         switch (outcome.kind()) {
             case NOT_DONE -> promotionFailed(outcome.text());
-            // It will never be accepted: somebody has meant to give it up before.
+            // A retry cannot succeed: a leader has already started to abort this election.
             case STALE -> giveUp(AbortCode.PROMOTION_FAILED, outcome.text());
             case DONE, UNKNOWN -> mayBePromoted = true;
-            // Asked again in a moment: it endorses the old primary no more from now on.
+            // Retried shortly. From now on, the candidate's agent grants the old primary no more peer leases.
             case LATER -> {}
         }
     }
 
-    /** One that is gone is given up by {@link #attendTo}. */
+    /** Handles a failed Promote. {@link #attendTo} handles a candidate that is down. */
     private void promotionFailed(String why) {
         NodeSight sight = context.sight(candidate);
         if (watch.hasRestarted() || isFormerBackWithLess()) {
@@ -353,7 +381,11 @@ final class FailoverRun extends PromotionRun {
         }
     }
 
-    /** It is fenced before the candidate gets its last try: were the election given up, it would take writes that the next one loses. */
+    /**
+     * Returns whether the old primary has restarted without its data and is not fenced yet. It must be fenced before
+     * the candidate's last attempt. If the election were aborted instead, the old primary would accept writes that the
+     * next failover loses.
+     */
     private boolean isFormerBackWithLess() {
         return !isFenced(context.sight(former))
                 && ShardAnalyzer.analyze(context.view(shard)).stream()

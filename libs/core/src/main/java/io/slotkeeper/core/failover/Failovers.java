@@ -40,7 +40,10 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Diagnoses shards and decides failovers. */
+/**
+ * Analyses each shard and decides whether to fail it over. Also handles a primary that was replaced or demoted without
+ * an election. {@link Promotions} carries out the decisions.
+ */
 public final class Failovers {
 
     private final LoopContext context;
@@ -112,7 +115,10 @@ public final class Failovers {
         }
     }
 
-    /** What the guards look at is gathered from all shards: only when there is something to guard. */
+    /**
+     * Returns the decision for a shard. The guards need data from all shards, so that data is gathered only if a
+     * finding calls for a promotion.
+     */
     private Decision decide(ShardView view, List<Finding> findings) {
         return FailoverPlanner.callForPromotion(findings)
                 ? planner.decide(view, findings, guards(view.shard()))
@@ -120,8 +126,12 @@ public final class Failovers {
     }
 
     /**
-     * Whoever was promoted by hand has the data. A former primary that came back while its successor had no newer claim has won by gossip alone,
-     * and would have all of them copy what it started with; or, if it has run all the time, what it held when it was fenced.
+     * Decides whether to accept a node that has become the primary without an election, or to promote the old primary
+     * again.
+     *
+     * <p>A node that the operator promoted manually has the current data. But a former primary can also win by gossip
+     * alone, if it comes back while its successor has no newer claim. All nodes would then sync its outdated data: what
+     * it loaded at its start or, if it never stopped, what it held when it was fenced.
      */
     private void follow(ShardView view, NodeSight successor) {
         if (!view.primary().isUpAs(NodeRole.REPLICA)) {
@@ -135,14 +145,16 @@ public final class Failovers {
             elect(
                     view,
                     view.primary(),
-                    view.primary().name() + " follows " + successor.name()
-                            + ", which may lack its data: it takes its slots back.");
+                    view.primary().name() + " was demoted to a replica of " + successor.name() + ", which may lack some of its data. The demoted primary is promoted again.");
         } else if (coverage != Coverage.AWAITED) {
             adopt(view, successor);
         }
     }
 
-    /** Not before all nodes have reported since: one may have become primary by hand. */
+    /**
+     * Elects a primary for a shard that has none. Waits one silence timeout first, so that all nodes have reported: the
+     * operator may have promoted one of them manually.
+     */
     private void reinstate(ShardView view) {
         String shard = view.shard().id();
         long since = leaderlessSince.computeIfAbsent(shard, id -> context.now().nanos());
@@ -160,22 +172,22 @@ public final class Failovers {
     private void askOperator(ShardView view, NodeSight heir) {
         String shard = view.shard().id();
         String problem = "Shard " + shard + " has no primary, and " + heir.name()
-                + " cannot take over because it follows no node.";
-        String remedy = " `slotkeeper failover " + shard + "` promotes another node; writes that it lacks are lost.";
+                + " cannot be promoted because it is a replica of no node.";
+        String remedy = " `slotkeeper failover " + shard + "` promotes another node; writes that the promoted node has not received are lost.";
         Finding finding = new Finding(AnalysisCode.WRONG_PRIMARY, problem);
         notes.skipped(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
     }
 
     private void reinstate(ShardView view, NodeSight heir) {
         String shard = view.shard().id();
-        String text = view.primary().name() + " was demoted, and no node of shard " + shard + " is primary: "
-                + (heir.equals(view.primary())
-                        ? "it takes its slots back."
-                        : heir.name() + ", which holds data, takes them.");
+        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. " + (heir.equals(view.primary()) ? "The demoted primary is promoted again." : heir.name() + " still has data and is promoted.");
         elect(view, heir, text);
     }
 
-    /** The primary, unless a replica holds data that it has lost: then the replica with the most keys. */
+    /**
+     * Returns the node to promote: the demoted primary, unless a replica has data that the primary has lost. In that
+     * case, returns the replica with the most keys.
+     */
     private static NodeSight holderOfData(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
@@ -189,7 +201,10 @@ public final class Failovers {
         return node.view().map(NodeView::keys).orElse(0L);
     }
 
-    /** The loss is unknown (-1), unless the primary takes its slots back and has not restarted. */
+    /**
+     * Proposes the election for a demoted primary's shard. The data loss is unknown (-1), unless the demoted primary
+     * itself is elected and has not restarted.
+     */
     private void elect(ShardView view, NodeSight candidate, String text) {
         long loss = candidate.equals(view.primary()) && !view.isPrimaryUnverified() ? 0 : -1;
         promotions.elect(
@@ -204,8 +219,9 @@ public final class Failovers {
     }
 
     /**
-     * Whether both nodes have reported since it was first noticed. What they said before may be older than the election of the
-     * primary: a new leader knows the log, and of a primary that was cut off only that it once was a replica.
+     * Returns whether both nodes have sent a report since the role change was first noticed, and records that time on
+     * the first call. Earlier reports may predate the election of the current primary. For example, a new leader's last
+     * report of a primary that was cut off may still show it as a replica.
      */
     private boolean isSaidAgain(NodeSight primary, NodeSight successor) {
         String shard =
@@ -216,15 +232,18 @@ public final class Failovers {
                 .isPresent());
     }
 
-    /** The map follows what is a fact: no command could undo it without losing the writes since. */
+    /**
+     * Updates the slot map to a promotion that has already happened. Undoing the promotion would lose the writes that
+     * the new primary has accepted.
+     */
     private void adopt(ShardView view, NodeSight successor) {
-        String text = successor.name() + " is the primary of shard "
+        String text = successor.name() + " became the primary of shard "
                 + view.shard().id()
-                + " without having been elected, and " + view.primary().name()
+                + " without an election, and " + view.primary().name()
                 + " " + drivers.of(view.shard()).fateOfPrimary(view)
                 + (view.primary().isUp()
                                 && successor.view().filter(NodeView::isUnproven).isPresent()
-                        ? " It has started from its disk: writes that only the other one holds may be lost."
+                        ? " The new primary started from the data on its disk, so writes that only the old primary holds may be lost."
                         : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);
         promotions.elect(
@@ -264,7 +283,7 @@ public final class Failovers {
                 .toList();
     }
 
-    /** The candidates, if there is a choice. */
+    /** Returns the eligible replicas if there are at least two; otherwise an empty list. */
     private List<NodeSight> contenders(ShardView view) {
         List<NodeSight> candidates =
                 view.replicas().size() < 2 ? List.of() : ranking(view).eligible();
@@ -314,13 +333,14 @@ public final class Failovers {
         barred.putAll(promotions.barred());
         if (Evidence.restartedEmpty(view)
                 && !view.anyReplica(other -> other.isUp() && !barred.containsKey(other.id()))) {
-            // Without an election nothing fences the primary, and what it accepts meanwhile is lost.
+            // Retry at once: only an election fences the restarted primary, and any writes that it accepts until then
+            // are lost.
             barred.values().removeIf(Exclusion.FAILED_RECENTLY::equals);
         }
         return barred;
     }
 
-    /** Share of the hosts from which no agent at all is heard. Of weight only against silence. */
+    /** Returns the share of hosts on which all agents are lost. Only the guards for a silent primary use this value. */
     private double silentHosts() {
         Map<String, Boolean> silent = context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
@@ -331,9 +351,9 @@ public final class Failovers {
     }
 
     /**
-     * A record was applied.
+     * Updates the failover times and the backoff after a record is applied.
      *
-     * @param before the state before it, which still has the election that it ends
+     * @param before the state before the record, which still contains the election that the record ends
      */
     public void applied(SlotMapRecord record, ClusterState before) {
         if (record instanceof PrimaryActivated activated && before.isFailover(activated.shard(), activated.epoch())) {
@@ -345,7 +365,10 @@ public final class Failovers {
                 .forEach(this::attendTo);
     }
 
-    /** An election that was given up must be followed by the next at once, not at the next heartbeat. */
+    /**
+     * Returns whether the record aborts an election of the shard. The next election must then start at once, not at the
+     * next heartbeat.
+     */
     private static boolean concerns(SlotMapRecord record, Shard shard) {
         return record instanceof ElectionAborted aborted && aborted.shard().equals(shard.id());
     }

@@ -15,19 +15,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks the replicas of a shard for reports before a decision hangs on them: their last ones may be a heartbeat old. Of several candidates the
- * one that is furthest ahead loses the least; and where there seems to be none, one may have finished its copy since.
+ * Requests fresh reports from a shard's replicas before a failover decision, because their last reports may be one
+ * heartbeat old. If there are several candidates, the one with the highest offset loses the least data. If there seems
+ * to be no candidate, a replica may have just completed its full sync.
  */
 final class FreshReports {
 
-    /** Nobody is waited for longer. */
+    /** The maximum time to wait for the reports. */
     private static final long LONGEST_MILLIS = 20;
 
     private final LoopContext context;
     private final Consumer<Shard> answered;
     private final Map<String, Round> rounds = new HashMap<>();
 
-    /** Why they are asked: once for each reason. */
+    /** Why the reports are needed. The replicas are asked once for each reason. */
     enum Reason {
         SEVERAL_CANDIDATES,
         NO_CANDIDATE
@@ -35,13 +36,17 @@ final class FreshReports {
 
     private record Round(Reason reason, long sinceNanos, Set<NodeId> open) {}
 
-    /** @param answered hears of each answer, with the shard as it is then */
+    /**
+     * Creates an instance with no pending requests.
+     *
+     * @param answered called after each reply, with the current state of the shard
+     */
     FreshReports(LoopContext context, Consumer<Shard> answered) {
         this.context = context;
         this.answered = answered;
     }
 
-    /** Whether the decision has to wait; asks the replicas unless that was done. */
+    /** Requests the reports unless that was already done, and returns whether the decision must still wait for them. */
     boolean areAwaited(String shard, Reason reason, Supplier<List<NodeSight>> replicas) {
         Round round = rounds.get(shard);
         if (round == null || round.reason != reason) {
@@ -66,7 +71,7 @@ final class FreshReports {
         return round;
     }
 
-    /** The decision is made, or not needed any more. */
+    /** Clears the shard's requests, because the decision is made or no longer needed. */
     void forget(String shard) {
         rounds.remove(shard);
     }

@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Asks around about a primary whose agent has not been heard for {@link #LATE_MILLIS}: the leader probes the node itself, and
- * asks the agents of its replicas to do the same. It begins before the agent counts as lost, so that the answers are there
- * by then.
+ * Probes a primary whose agent has sent no heartbeat for {@link #LATE_MILLIS}. The leader probes the node itself, and
+ * asks the replicas' agents to do the same. Probing starts before the agent counts as lost, so that the results are
+ * available by then.
  */
 final class PrimaryProbes {
     static final long LATE_MILLIS = 400;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Carries out one open election of this leader. Everything that failovers and switchovers have in common. */
+/** Carries out one open election. This base class holds the logic that failovers and switchovers share. */
 abstract class PromotionRun {
     private static final long ISOLATE_MILLIS = 1500;
 
@@ -45,22 +45,25 @@ abstract class PromotionRun {
         figures.put("estimatedLossBytes", election.estimatedLossBytes());
     }
 
-    /** The election has just been committed by this leader. */
+    /** Starts an election that this leader has just committed. */
     abstract void start();
 
-    /** This leader found the election open in the log. */
+    /** Resumes an election that this leader found open in the Raft log. */
     abstract void resume();
 
-    /** Time has passed, or a node of the shard has reported. */
+    /** Advances the election after a tick, or after a report from a node of the shard. */
     abstract void attendTo();
 
-    /** The log has the abort. */
+    /** Called when the abort of the election is committed. */
     void aborted() {}
 
-    /** The leadership was confirmed: a promotion may be ordered now that could not before. */
+    /** Called when the leadership is confirmed, which may allow a Promote that had to wait. */
     void leadershipConfirmed() {}
 
-    /** An end has been proposed, or is about to be; nothing is to be started any more. */
+    /**
+     * Returns whether the activation or abort has been proposed, or is about to be. No new command may be started after
+     * that.
+     */
     boolean isEnding() {
         return ending || isolating;
     }
@@ -73,13 +76,16 @@ abstract class PromotionRun {
         return figures;
     }
 
-    /** The candidate reports to be the primary of the shard: the promotion is a fact. */
+    /** Returns whether the candidate reports that it is the shard's primary, which proves the promotion. */
     boolean candidateIsPrimary() {
         NodeSight sight = context.sight(candidate);
         return sight.isUp() && wasPromoted(sight);
     }
 
-    /** The promotion is a fact, and then the candidate's process died: what it acknowledged meanwhile is on its disk. */
+    /**
+     * Returns whether the candidate was promoted and its process then went down. Writes that it acknowledged in between
+     * are on its disk.
+     */
     boolean candidateDiedAsPrimary() {
         NodeSight sight = context.sight(candidate);
         return sight.isGone() && wasPromoted(sight);
@@ -90,10 +96,10 @@ abstract class PromotionRun {
     }
 
     /**
-     * Ends the election if the silence of the candidate's agent allows it, see {@link SilentCandidate}.
+     * Ends the election if the candidate's agent is silent and the outcome can be decided; see {@link SilentCandidate}.
      *
-     * @param lastOrderNanos after this no order to promote is carried out
-     * @return whether it does
+     * @param lastOrderNanos the latest deadline of any Promote
+     * @return whether the election is ending
      */
     boolean endsBySilence(long lastOrderNanos) {
         switch (silentCandidate.judge(lastOrderNanos)) {
@@ -104,11 +110,14 @@ abstract class PromotionRun {
         return isEnding();
     }
 
-    /** Only an old primary that has all its data counts as newer than the candidate from then on. */
+    /**
+     * Aborts the election of a lost candidate. From then on, the old primary's data counts as newer than the
+     * candidate's only if the old primary still has all of it.
+     */
     private void goOnWithoutCandidate() {
         NodeSight old = context.sight(former);
         String why =
-                "nobody reaches " + candidate.address() + "; writes that it accepted as a primary, if any, are lost";
+                candidate.address() + " is unreachable; writes that it accepted as a primary, if any, are lost";
         if (!old.isUpAs(NodeRole.PRIMARY)) {
             abort(AbortCode.CANDIDATE_GONE, why);
         } else if (old.view().filter(NodeView::isUnproven).isPresent()) {
@@ -119,8 +128,9 @@ abstract class PromotionRun {
     }
 
     /**
-     * The candidate may have been promoted, and the old primary would lose the writes that it accepts from now on if it
-     * followed that node later. So it is isolated from the candidate first. It stays fenced until the log has the end.
+     * Isolates the old primary from the candidate, and then aborts the election. The candidate may have been promoted.
+     * If the old primary later became its replica, it would lose all writes that it accepts from now on. The old
+     * primary stays fenced until the abort is committed.
      */
     void abortOnceIsolated(AbortCode code, String why) {
         isolating = true;
@@ -155,7 +165,9 @@ abstract class PromotionRun {
                 shard.id(), election.epoch(), code.name(), text, context.now().epochMillis()));
     }
 
-    /** The proposal of an end did not get through: it is made again when the shard is next attended to. */
+    /**
+     * Handles a failed proposal of the activation or abort. The proposal is repeated when the shard is next reconciled.
+     */
     void endFailed() {
         ending = false;
     }

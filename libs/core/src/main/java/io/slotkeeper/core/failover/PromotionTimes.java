@@ -4,15 +4,15 @@ import io.slotkeeper.core.analysis.NodeSight;
 import io.slotkeeper.core.detect.Moment;
 
 /**
- * What the leader knew before the election was committed; moments on its monotonic clock.
+ * What the leader knew when it proposed an election. Times are on the leader's monotonic clock.
  *
- * @param detectMicros from the event at the node to the leader's knowing; -1 when unknown
+ * @param detectMicros the time from the failure on the node to the leader's decision; -1 if unknown
  * @param decidedNanos when the election was proposed
- * @param goneRun the old primary's process, if it was seen gone by then; else empty
- * @param candidateRun the process that was chosen; empty when unknown
+ * @param goneRun the run ID of the old primary's process if it was known to be down; otherwise empty
+ * @param candidateRun the run ID of the elected process; empty if unknown
  */
 record PromotionTimes(long detectMicros, long decidedNanos, String goneRun, String candidateRun) {
-    /** A decision of this moment that no event at the old primary led to. */
+    /** Returns the values for a decision that is made now, and that no failure of the old primary has caused. */
     static PromotionTimes now(Moment now, NodeSight candidate) {
         return new PromotionTimes(-1, now.nanos(), "", candidate.runId());
     }

@@ -33,16 +33,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The elections of this leader: proposes them, carries the committed ones out, and answers who asked for them. */
+/**
+ * Manages this leader's elections: proposes them, carries out the committed ones, and answers the requests that started
+ * them.
+ */
 public final class Promotions {
-    /** The cause of a failover that somebody has asked for. */
+    /** The cause of a manual failover. */
     static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
 
     private static final long FAILED_RECENTLY_MILLIS = 3000;
     private static final long YIELD_MILLIS = 1000;
-    /** How much longer than its timeout a promotion may take before who asked for it is told to look later. */
+    /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
     private static final long ANSWER_MARGIN_MILLIS = 4000;
-    /** Redis refuses writes for at most so long when its cluster is whole again. */
+    /**
+     * The longest time for which Redis keeps rejecting writes after a node has rejoined the majority of the cluster.
+     */
     private static final long LONGEST_REJOIN_MILLIS = 5500;
 
     private final LoopContext context;
@@ -50,16 +55,16 @@ public final class Promotions {
     private final ShardDrivers drivers;
     private final RequestChecks checks;
     private final Map<String, PromotionRun> runs = new HashMap<>();
-    /** Done, but for the answer to who has asked. */
+    /** Completed promotions whose request is not answered yet, because the new primary does not serve clients yet. */
     private final Map<String, PromotionRun> rejoining = new HashMap<>();
 
     private final Map<String, Origin> origins = new HashMap<>();
     private final Map<Node, Failure> failures = new HashMap<>();
 
-    /** A node could not be promoted, which says nothing of a process that was started since. */
+    /** A failed promotion. It counts only against the process that failed, not against a restarted one. */
     private record Failure(String runId, long nanos) {}
 
-    /** What the log does not say about an election: who asked, and when. */
+    /** The details of an election that are not in the Raft log: who requested it, and when. */
     private record Origin(
             PromotionTimes times, Optional<Consumer<PromotionResult>> askedBy, long timeoutMillis, String cost) {
         static Origin ownDecision(PromotionTimes times) {
@@ -82,24 +87,27 @@ public final class Promotions {
         this.checks = new RequestChecks(context, drivers);
     }
 
-    /** Not while the shard's nodes have yet to say which slots are theirs; the leader decides again when they have. */
+    /**
+     * Returns whether an election may start. It may not while an atomic slot migration of the shard is undecided; the
+     * leader checks the shard again after that.
+     */
     boolean mayElect(String shard) {
         return !context.state().operations().undecided().contains(shard);
     }
 
-    /** The leader decided by itself. */
+    /** Proposes an election that the leader has decided on by itself. */
     void elect(PrimaryElected record, PromotionTimes times) {
         if (mayElect(record.election().shard())) {
             propose(record, Origin.ownDecision(times));
         }
     }
 
-    /** Why a request would be refused at this moment; empty when it would not. */
+    /** Returns why the request would be refused now; empty if it would be accepted. */
     public Optional<Result.Refused> refusal(PromotionRequest request) {
         return checks.check(request).refusal();
     }
 
-    /** Somebody asks for it; the answer comes once. */
+    /** Handles a request for a failover or switchover. The callback runs once. */
     public void requested(PromotionRequest request, Consumer<PromotionResult> answer) {
         Optional<Shard> decided = checks.keepsPrimary(request);
         if (decided.isPresent()) {
@@ -110,11 +118,11 @@ public final class Promotions {
         begin(request, cause, "was requested.", answer);
     }
 
-    /** The leader itself wants a switchover, for a reason that ends in a full stop; the answer comes once. */
+    /** Starts an automatic switchover. The reason must be a complete sentence. The callback runs once. */
     void switchOver(String shard, AnalysisCode cause, String reason, Consumer<PromotionResult> answer) {
         PromotionRequest request = new PromotionRequest(
                 ElectionKind.SWITCHOVER, shard, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS);
-        begin(request, cause.name(), "follows. " + reason, answer);
+        begin(request, cause.name(), "was started automatically. " + reason, answer);
     }
 
     private void begin(PromotionRequest request, String cause, String reason, Consumer<PromotionResult> answer) {
@@ -148,10 +156,10 @@ public final class Promotions {
                         cost));
     }
 
-    /** Its replicas copy it, whatever they hold. */
+    /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
     private void keepPrimary(Shard shard, PromotionRequest request, Consumer<PromotionResult> answer) {
         Node primary = shard.primary();
-        String cost = "What only the replicas of " + primary.label() + " hold is lost: they copy it.";
+        String cost = "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
         long version = context.state().map().version();
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(version, primary, cost));
@@ -173,18 +181,21 @@ public final class Promotions {
                                 Level.INFO,
                                 shard.id(),
                                 "PRIMARY_KEPT",
-                                "The data of " + primary.label() + " counts, as was requested. " + cost);
+                                "The data on " + primary.label() + " is kept, as requested. " + cost);
                         answer.accept(new PromotionResult.Promoted(
                                 version, primary, context.now().microsSince(began), 0, cost));
                     } else {
                         answer.accept(new Result.Refused(
                                 RefusalCode.PRIMARY_DOWN,
-                                primary.label() + " was not told to feed its replicas: " + outcome.text()));
+                                "full syncs could not be enabled on " + primary.label() + ": " + outcome.text()));
                     }
                 });
     }
 
-    /** Former primaries that gossip will not demote: none of them copies another node as long as it holds keys. */
+    /**
+     * Makes former primaries delete their keys if gossip will not demote them. Such a node cannot become a replica
+     * while it holds keys.
+     */
     private void giveUpKeys(Shard shard, long epoch) {
         ShardView view = context.view(shard);
         view.replicas().stream()
@@ -219,7 +230,7 @@ public final class Promotions {
             origins.put(key(record.election()), origin);
         } else if (origin.asked()) {
             origin.answer(new Result.Refused(
-                    RefusalCode.OPERATION_IN_PROGRESS, "another change of the shard is under way; try again"));
+                    RefusalCode.OPERATION_IN_PROGRESS, "another change to the shard is in progress; try again"));
         }
     }
 
@@ -289,8 +300,9 @@ public final class Promotions {
     }
 
     /**
-     * Who has asked for it writes next. A node that has not seen most primaries for long goes on refusing its clients for a moment, and
-     * says so.
+     * Returns whether the answer to a request must wait until the new primary serves clients, because the requester is
+     * likely to write next. A node that was long cut off from most primaries keeps rejecting clients for a moment, and
+     * reports {@code cluster_state:fail} during that time.
      */
     private boolean awaitsClients(PromotionRun run) {
         Origin origin = origins.get(key(run.election));
@@ -327,8 +339,7 @@ public final class Promotions {
                     elected.election(),
                     new Result.Refused(
                             RefusalCode.OUTCOME_UNKNOWN,
-                            "the decision may or may not be committed (" + why
-                                    + "); look at the shard before repeating the request"));
+                            "the election may or may not have been committed (" + why + "); check `slotkeeper status` before you repeat the request"));
         } else if (record instanceof PrimaryActivated activated && runs.containsKey(activated.shard())) {
             runs.get(activated.shard()).endFailed();
         } else if (record instanceof ElectionAborted aborted && runs.containsKey(aborted.shard())) {
@@ -359,21 +370,24 @@ public final class Promotions {
                     run.election,
                     new Result.Refused(
                             RefusalCode.OUTCOME_UNKNOWN,
-                            "the promotion is still under way; look at the shard before repeating the request"));
+                            "the promotion is still in progress; check `slotkeeper status` before you repeat the request"));
         }
     }
 
-    /** Promotions that waited for it go on. */
+    /** Continues the promotions that were waiting for a confirmation of the leadership. */
     public void leadershipConfirmed() {
         List.copyOf(runs.values()).forEach(PromotionRun::leadershipConfirmed);
     }
 
-    /** A new leader goes on with what its predecessor began. */
+    /** Resumes the elections that the previous leader left open. */
     public void resumeAll() {
         context.state().elections().values().forEach(election -> run(election).resume());
     }
 
-    /** Replicas that are not promoted without request although nothing else is wrong with them. */
+    /**
+     * Returns the replicas that must not be promoted automatically although they are otherwise healthy. Also drops
+     * expired failures.
+     */
     Map<NodeId, Exclusion> barred() {
         failures.entrySet()
                 .removeIf(failed -> context.now().millisSince(failed.getValue().nanos()) > FAILED_RECENTLY_MILLIS

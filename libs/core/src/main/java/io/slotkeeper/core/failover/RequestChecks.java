@@ -26,13 +26,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Checks a {@link PromotionRequest} against the slot map and the reports. */
+/** Validates a {@link PromotionRequest} against the slot map and the node reports, and chooses the candidate. */
 final class RequestChecks {
     private final LoopContext context;
     private final ShardDrivers drivers;
     private final NodeNames names;
 
-    /** Either a refusal, or the shard and the replica to promote. */
+    /** The result of the validation: either a refusal, or the shard and the replica to promote. */
     record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<NodeSight> candidate) {
         static Checked refused(RefusalCode code, String text) {
             return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty());
@@ -54,8 +54,7 @@ final class RequestChecks {
         if (!context.inCharge()) {
             return Checked.refused(
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper is " + context.custody().charge().label()
-                            + " and promotes nobody; adopt the cluster first, or use CLUSTER FAILOVER");
+                    "Slotkeeper does not manage this cluster (mode: " + context.custody().charge().label() + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(
@@ -65,17 +64,17 @@ final class RequestChecks {
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "shard " + shard.id() + " is " + shard.state().label() + " already; wait until it is active again");
+                    "shard " + shard.id() + " is already " + shard.state().label() + "; wait until it is active again");
         }
         if (request.kind() == ElectionKind.SWITCHOVER && context.isHandingOver(shard.id())) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "writes of shard " + shard.id() + " wait for slots that change their owner; try again in a second");
+                    "writes to shard " + shard.id() + " are paused for the cutover of a slot migration; try again in a second");
         }
         if (context.state().operations().undecided().contains(shard.id())) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "the nodes of shard " + shard.id() + " are moving slots by themselves; try again in a second");
+                    "an atomic slot migration of shard " + shard.id() + " is in progress; try again in a second");
         }
         ShardView view = context.view(shard);
         Checked checked = checkPrimary(request, view)
@@ -85,7 +84,10 @@ final class RequestChecks {
         return switchover && checked.refusal().isEmpty() && view.isPrimaryUnverified() ? unverified(view) : checked;
     }
 
-    /** After a switchover the data would count as verified, and overwrite a replica that holds more. */
+    /**
+     * Refuses a switchover from a primary with unverified data. After a switchover that data would count as verified,
+     * and would overwrite a replica that has more.
+     */
     private static Checked unverified(ShardView view) {
         return Checked.refused(
                 RefusalCode.OPERATION_IN_PROGRESS,
@@ -94,8 +96,8 @@ final class RequestChecks {
     }
 
     /**
-     * The shard of a failover that names the primary itself, while nobody can tell whether its data or that of a replica counts: people
-     * have decided.
+     * Returns the shard if the request resolves a data conflict in favour of the current primary. The operator does
+     * that with a failover that names the primary itself.
      */
     Optional<Shard> keepsPrimary(PromotionRequest request) {
         return context.state()
@@ -111,7 +113,10 @@ final class RequestChecks {
                         && isUndecided(context.view(shard)));
     }
 
-    /** Nobody can tell whether the data of the primary or that of a replica counts. */
+    /**
+     * Returns whether the shard has a data conflict: Slotkeeper cannot determine whether the primary's data or a
+     * replica's should be kept.
+     */
     private static boolean isUndecided(ShardView view) {
         return ShardAnalyzer.analyze(view).stream().anyMatch(finding -> finding.code() == AnalysisCode.COPY_WITHHELD)
                 || view.anyReplica(replica -> Evidence.clingsToKeys(view, replica));
@@ -122,7 +127,7 @@ final class RequestChecks {
         if (request.kind() == ElectionKind.SWITCHOVER && !primary.isUpAs(NodeRole.PRIMARY)) {
             return Optional.of(Checked.refused(
                     RefusalCode.PRIMARY_DOWN,
-                    "primary " + primary.name() + " does not answer, and a switchover needs it; use failover"));
+                    "primary " + primary.name() + " does not answer, and a switchover needs a running primary; use failover"));
         }
         return request.kind() == ElectionKind.FAILOVER
                 ? unfenceable(view).map(why -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, why))
@@ -130,46 +135,51 @@ final class RequestChecks {
     }
 
     /**
-     * Why the primary can go on accepting writes beside another one. Its agent can fence or kill it, or it is gone; or its agent is
-     * silent, nobody reaches it, and its lease ends by itself.
+     * Returns why the primary could keep accepting writes after a promotion, which would be a split-brain. Empty in
+     * these cases:
+     *
+     * <ul>
+     *   <li>its agent can fence or kill it;
+     *   <li>its process is down;
+     *   <li>its agent is silent and the node is unreachable, so that its lease expires.
+     * </ul>
      */
     private static Optional<String> unfenceable(ShardView view) {
         NodeSight primary = view.primary();
-        String start = "primary " + primary.name() + " may accept writes: ";
+        String start = "primary " + primary.name() + " may still accept writes: ";
         if (canBeFenced(primary) || primary.isGone() || isToBeKilled(primary)) {
             return Optional.empty();
         }
         if (primary.isUnusable()) {
-            return Optional.of(start + "its agent cannot work with it, since "
-                    + primary.report().orElseThrow().problem().text()
-                    + "; or stop the node: a replica then takes over");
+            return Optional.of(start + "its agent cannot manage it, because " + primary.report().orElseThrow().problem().text() + "; or stop the node, so that a replica takes over");
         }
         if (primary.agentAlive()) {
-            return Optional.of(start + "it does not answer its agent, which may not kill it either; stop its process or"
-                    + " container: a replica then takes over");
+            return Optional.of(start + "it does not answer its agent, and the agent cannot kill it; stop its process or" + " container, so that a replica takes over");
         }
         if (!primary.agentLost()) {
             return Optional.of(
-                    start + "its agent has not been heard since this coordinator leads; try again in some seconds");
+                    start + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
         }
         if (!primary.isGuarded() && Evidence.replicaSeesPrimary(view)) {
             return Optional.of(start
-                    + "no agent guards it, and it answers its replicas; stop the node: a replica then takes over");
+                    + "no agent enforces its lease, and its replicas can still reach it; stop the node, so that a replica takes over");
         }
         return primary.reachable().filter(reached -> !reached).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        start + "its agent is silent, but the node answers; start the agent again, or stop the node: a"
-                                + " replica then takes over");
+                        start + "its agent has stopped sending heartbeats, but the node still answers; restart the agent, or stop the node so that a" + " replica takes over");
     }
 
-    /** It takes settings, while it loads its data set too. */
+    /**
+     * Returns whether the primary accepts the {@code CONFIG SET} that fences it. A server accepts that command even
+     * while it loads its data.
+     */
     static boolean canBeFenced(NodeSight primary) {
         return primary.isUp()
                 || (primary.isIn(ProcessState.LOADING) && !primary.runId().isEmpty());
     }
 
-    /** It answers nobody, and its agent may end it. */
+    /** Returns whether the primary does not answer and its agent can kill it. */
     static boolean isToBeKilled(NodeSight primary) {
         return !primary.isUp()
                 && !primary.isUnusable()
@@ -186,12 +196,12 @@ final class RequestChecks {
         if (named.isEmpty()) {
             return Optional.of(Checked.refused(
                     RefusalCode.UNKNOWN_NODE,
-                    "there is no node or agent '" + to + "'; replicas of " + shard.id() + " are " + replicas(shard)));
+                    "there is no node or agent '" + to + "'; the replicas of " + shard.id() + " are " + replicas(shard)));
         }
         if (shard.primary().id().equals(named.get().id())) {
             return Optional.of(Checked.refused(
                     RefusalCode.ALREADY_PRIMARY,
-                    "'" + to + "' is the primary of " + shard.id() + " already; name one of its replicas: "
+                    "'" + to + "' is already the primary of " + shard.id() + "; name one of its replicas: "
                             + replicas(shard)));
         }
         return shard.replica(named.get().id()).isPresent()
@@ -243,17 +253,23 @@ final class RequestChecks {
                 .orElseGet(() -> accepted(ranking.view(), wanted));
     }
 
-    /** Offsets say who has what only within one history: a switchover that compared others would lose writes. */
+    /**
+     * Returns why the replica cannot be the target of a switchover, if so. Offsets are comparable only within one
+     * replication ID, so a switchover to a replica with another ID would lose writes.
+     */
     private static Optional<String> unlinked(ShardView view, NodeSight replica) {
         boolean linked = replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
         return linked
                 ? replica.obstacle()
                         .filter(obstacle -> !isEquallyFull(view, obstacle))
-                        .map(obstacle -> "it would refuse its clients: " + obstacle.text() + "; " + obstacle.remedy())
-                : Optional.of("its link to the primary is not up; wait until it has caught up");
+                        .map(obstacle -> "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
+                : Optional.of("its replication link to the primary is not up; wait until it is in sync");
     }
 
-    /** Clients lose nothing by such a switchover, and the primary must remain drainable. */
+    /**
+     * Returns whether both nodes have reached {@code maxmemory}. Such a switchover makes nothing worse for clients, and
+     * it must remain possible to drain the primary.
+     */
     private static boolean isEquallyFull(ShardView view, WriteObstacle ofReplica) {
         return ofReplica == WriteObstacle.MEMORY_FULL
                 && view.primary().obstacle().equals(Optional.of(ofReplica));
@@ -274,7 +290,7 @@ final class RequestChecks {
 
     private static String reasons(ReplicaRanking ranking, Function<NodeSight, Optional<String>> linked) {
         if (ranking.view().replicas().isEmpty()) {
-            return ": it has none";
+            return ": the shard has no replicas";
         }
         return ": "
                 + ranking.view().replicas().stream()

@@ -5,7 +5,9 @@ import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.driver.cluster.ClusterShardDriver;
 import io.slotkeeper.core.map.Shard;
 
-/** Chooses the driver of a shard. This is the only class of failover logic that names an implementation. */
+/**
+ * Selects the driver for a shard. This is the only class of the failover logic that refers to a driver implementation.
+ */
 final class ShardDrivers {
     private final ShardDriver cluster;
 
@@ -13,7 +15,7 @@ final class ShardDrivers {
         this.cluster = new ClusterShardDriver(context);
     }
 
-    /** Every shard is part of a Redis Cluster. */
+    /** Returns the Redis Cluster driver, which handles all shards. */
     ShardDriver of(Shard shard) {
         return cluster;
     }

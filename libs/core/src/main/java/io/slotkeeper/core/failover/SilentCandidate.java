@@ -13,20 +13,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What becomes of an election whose candidate may have got the order to promote, and whose agent is silent since: its host may be lost
- * for good. The first row that applies:
+ * Decides an election whose candidate may have received the Promote command, and whose agent has been silent since. The
+ * candidate's host may be lost permanently. The first matching row applies:
  *
  * <pre>
- * evidence                                                                    verdict
- * its agent reports                                                           OPEN
- * another node of the shard follows it for a newer claim                      PROMOTED
- * the node answers the leader, or may still accept writes                     OPEN
- * a node is up that the shard can go on with, or a minute has passed          LOST
- * any other                                                                   OPEN: it may hold the only data
+ * evidence                                                                verdict
+ * the candidate's agent sends heartbeats                                  OPEN
+ * another node of the shard follows the candidate for a newer claim       PROMOTED
+ * the candidate answers the leader's probe, or may still accept writes    OPEN
+ * another node that can serve the shard is up, or a minute has passed     LOST
+ * otherwise: the candidate may hold the only copy of the data             OPEN
  * </pre>
  */
 final class SilentCandidate {
-    /** How long a candidate with the only copy of the data is waited for. */
+    /** How long to wait for a candidate that has the only copy of the data. */
     static final long WAIT_FOR_DATA_MILLIS = 60_000;
 
     private static final long PROBE_EVERY_MILLIS = 300;
@@ -51,9 +51,9 @@ final class SilentCandidate {
     }
 
     /**
-     * Has the node probed while its agent is silent.
+     * Returns the verdict, and probes the candidate while its agent is silent.
      *
-     * @param lastOrderNanos after this no order to promote is carried out; a promotion lets a node serve for one lease
+     * @param lastOrderNanos the latest deadline of any Promote; a promoted node may serve for one lease after that
      */
     Verdict judge(long lastOrderNanos) {
         NodeSight sight = context.sight(candidate);
@@ -80,7 +80,10 @@ final class SilentCandidate {
                 && !candidate.id().equals(shard.primary().id());
     }
 
-    /** A primary that has started from its disk may lack what the candidate holds. */
+    /**
+     * Returns whether the shard can continue with this node. A primary that has restarted from its disk may lack data
+     * that the candidate has.
+     */
     private static boolean mayGoOn(NodeSight node) {
         return node.isUp()
                 && node.view()

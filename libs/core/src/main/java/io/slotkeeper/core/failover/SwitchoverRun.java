@@ -14,31 +14,46 @@ import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
 /**
- * A switchover after its election was committed.
+ * Carries out a switchover after its election is committed: pauses writes on the old primary, promotes the candidate
+ * when it has caught up, and resumes the clients.
  *
  * <pre>
- * PREPARING  the driver prepares the candidate      done, or in vain for 3 s → PAUSING; no answer → abort
- * PAUSING    order PauseWrites to the old primary   done → PROMOTING from its offset; else, or if the candidate holds
- *                                                   another history, whose offsets mean nothing, or the primary has
- *                                                   restarted → undo
- * PROMOTING  order Promote to the candidate         done → RESUMING; not done → undo; unknown → CHECKING; while its agent is
- *                                                   bound by a promise to a primary before → again, as long as there is time
- * RESUMING   the driver demotes the old primary     ended → activate; the candidate's process is gone and the old primary has
- *                                                   not heard of it → return
- * CHECKING   order Report to the candidate, with the next epoch so that no delayed Promote can follow it
- *            primary → RESUMING; replica → undo; no answer → again, or when the old primary itself shows the outcome
- *            nothing heard of it for longer than its lease, or its process is gone → return; if the old primary is
- *            not there either, or has lost its data, see {@link SilentCandidate}
- * return     isolate the old primary from the candidate; abort; order ResumeWrites
- * undo       order ResumeWrites at once; abort
+ * phase and command             outcome                                            next
+ * PREPARING                     success, or no success within 3 s                  PAUSING
+ *   the driver's preparation    no reply                                           abort
+ * PAUSING                       success; the reply has the offset to wait for      PROMOTING
+ *   PauseWrites to the          failure, the old primary has restarted, or the     roll back
+ *   old primary                 candidate has a different replication ID
+ * PROMOTING                     success                                            RESUMING
+ *   Promote to the candidate    failure                                            roll back
+ *                               unknown                                            CHECKING
+ *                               refused because of a peer lease for an earlier     retry until the deadline
+ *                               primary
+ * RESUMING                      the candidate is down, and the old primary has     isolate
+ *   the driver demotes the      not learned of the promotion
+ *   old primary                 any other outcome                                  activate
+ * CHECKING                      the candidate is a primary                         RESUMING
+ *   Report to the candidate,    the candidate is a replica                         roll back
+ *   with the next shard epoch   no reply                                           retry, until the old primary's
+ *   so that no delayed Promote                                                     state shows the outcome
+ *   can follow                  the candidate is down, or silent for longer than   isolate
+ *                               its lease
+ *                               the old primary is also unavailable, or has lost   {@link SilentCandidate}
+ *                               its data
+ *
+ * isolate      isolate the old primary from the candidate, abort, then send ResumeWrites
+ * roll back    send ResumeWrites at once, then abort
  * </pre>
  *
- * No acknowledged write is lost, but those of a candidate that died or was cut off as soon as it was primary: the old primary
- * accepts none between the offset that the candidate waits for and its own demotion. After {@code timeoutMillis} its agent fences it unless it was resumed; the candidate's agent starts no promotion
- * later than {@link #MARGIN_MILLIS} before that, on its own clock.
+ * <p>No acknowledged write is lost, because the old primary accepts no writes between the offset that the candidate
+ * waits for and its own demotion. The only exception is writes to a candidate that crashes or is cut off right after
+ * its promotion.
+ *
+ * <p>If the pause is not ended within {@code timeoutMillis}, the old primary's agent fences the node. The candidate's
+ * agent starts no promotion later than {@link #MARGIN_MILLIS} before that time, on its own clock.
  */
 final class SwitchoverRun extends PromotionRun {
-    /** Safety distance between the last moment for a promotion and the end of the pause. */
+    /** The safety margin between the deadline of the promotion and the end of the write pause. */
     static final long MARGIN_MILLIS = 50;
 
     private static final long PREPARE_AGAIN_MILLIS = 50;
@@ -51,19 +66,19 @@ final class SwitchoverRun extends PromotionRun {
 
     private final Leases leases;
     private final long timeoutMillis;
-    /** The old primary's process when this began: one that comes after it may have started with older data. */
+    /** The old primary's run ID at the start of the switchover. A later process may have started with older data. */
     private final String formerRun;
 
     private boolean preparing;
     private boolean checking;
     private boolean ordering;
-    /** The old primary was told to go on before the abort. */
+    /** Whether ResumeWrites was sent to the old primary before the abort. */
     private boolean resumed;
 
     private long preparingSinceNanos;
     private long pauseSentNanos;
     private long lastAttemptNanos;
-    /** The order that the candidate's agent refused for a promise; to be repeated. */
+    /** The Promote to retry, which the candidate's agent has refused because of a peer lease. */
     private Optional<Order> promised = Optional.empty();
 
     SwitchoverRun(
@@ -109,7 +124,7 @@ final class SwitchoverRun extends PromotionRun {
         });
     }
 
-    /** A preparation that has failed may succeed later if a third node is up. */
+    /** Returns whether a third node is up. With its help, a failed preparation may succeed later. */
     private boolean mayBeHelped() {
         return context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
@@ -149,7 +164,7 @@ final class SwitchoverRun extends PromotionRun {
         }
         Optional<String> history = historyOf(outcome);
         if (history.isEmpty() || !history.equals(context.sight(candidate).view().map(NodeView::replicationId))) {
-            undo(AbortCode.HISTORY_CHANGED, "wait until it has synced, then try again");
+            undo(AbortCode.HISTORY_CHANGED, "wait until the replica has synced, then try again");
             return;
         }
         if (!context.sight(former).runId().equals(formerRun)) {
@@ -182,9 +197,12 @@ final class SwitchoverRun extends PromotionRun {
         return pauseSentNanos + (timeoutMillis - MARGIN_MILLIS) * 1_000_000;
     }
 
-    /** A primary that has restarted meanwhile counts from another beginning; its replica may not have noticed. */
-    private static Optional<String> historyOf(CommandOutcome paused) {
-        return paused.report().flatMap(AgentReport::view).map(NodeView::replicationId);
+    /**
+     * Returns the paused primary's replication ID. A primary that has restarted has a new ID and unrelated offsets,
+     * which its replica may not have noticed yet.
+     */
+    private static Optional<String> historyOf(CommandOutcome pauseOutcome) {
+        return pauseOutcome.report().flatMap(AgentReport::view).map(NodeView::replicationId);
     }
 
     private void promotionEnded(CommandOutcome outcome, long nanos) {
@@ -198,7 +216,10 @@ final class SwitchoverRun extends PromotionRun {
         }
     }
 
-    /** One whose process is gone may have been primary for a moment, and have accepted writes. */
+    /**
+     * Handles a promotion that did not succeed. A candidate that is down may have been a primary for a moment, and may
+     * have accepted writes.
+     */
     private void notPromoted(String why) {
         if (context.sight(candidate).isGone()) {
             returnToFormer();
@@ -221,7 +242,10 @@ final class SwitchoverRun extends PromotionRun {
         });
     }
 
-    /** Nobody follows the candidate, and its disk may hold next to nothing; the old primary has everything, and still its slots. */
+    /**
+     * Returns whether the candidate went down before the old primary learned of the promotion. No node follows the
+     * candidate then, and its disk may hold almost nothing. The old primary still has all data and its slots.
+     */
     private boolean diedUnheard() {
         NodeSight old = context.sight(former);
         return context.sight(candidate).isGone()
@@ -279,9 +303,9 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     /**
-     * The last moment for a promotion is over for so long that gossip would have demoted the old primary were the two connected,
-     * and that a candidate that was promoted and cut off in the same moment is fenced: it never had a lease but that of its
-     * promotion.
+     * Returns whether the old primary still owns the shard long after the promotion's deadline. By then, gossip would
+     * have demoted the old primary if the two nodes were connected. A candidate that was promoted and cut off at once
+     * is fenced by then, because its only lease was the one from its promotion.
      */
     private boolean stillServes(NodeSight old) {
         long settledMillis = context.leaseOf(shard.id()).harmlessAfterNanos() / 1_000_000 + 1;
@@ -292,7 +316,7 @@ final class SwitchoverRun extends PromotionRun {
                         && context.now().millisSince(pauseSentNanos) < SilentCandidate.WAIT_FOR_DATA_MILLIS);
     }
 
-    /** It has restarted meanwhile, without what the candidate holds. */
+    /** Returns whether the old primary has restarted empty, while the candidate still has keys. */
     private boolean hasLostItsData(NodeSight old) {
         return old.view().filter(v -> v.syncHeld() && v.keys() == 0).isPresent()
                 && context.sight(candidate).view().filter(v -> v.keys() > 0).isPresent();

@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Switches over from a primary that lives and refuses its clients, to a replica that would serve them. Nothing is lost by it.
+ * Switches over from a primary that is up but rejects its clients, for example because its disk is full, to a replica
+ * that would serve them. The switchover loses no data.
  *
  * <pre>
- * it has refused them for {@link #LASTS_MILLIS}, and a replica could help    switch over
- * no replica can take over                                                  write down why, once for each reason
- * the next one refuses them too                                             wait twice as long before each further switchover
+ * situation                                                                action
+ * the primary has rejected clients for {@link #LASTS_MILLIS},
+ * and a replica could serve them                                           switch over
+ * no replica can take over                                                 record each reason once
+ * the new primary rejects clients too                                      double the delay before each
+ *                                                                          further switchover
  * </pre>
  */
 public final class WriteRelief {
@@ -30,7 +34,7 @@ public final class WriteRelief {
 
     private static final long AGAIN_AFTER_MILLIS = 5000;
     private static final int MOST_DOUBLINGS = 7;
-    /** A shard that has served for so long begins anew. */
+    /** The backoff is reset after this time without another attempt. */
     private static final long FORGET_AFTER_MILLIS = 1_800_000;
 
     private final LoopContext context;
@@ -96,14 +100,14 @@ public final class WriteRelief {
         if (last == null || !(result instanceof Result.Refused refused)) {
             return;
         }
-        // A refusal costs nothing: it is asked again soon, for the replica may be mended.
+        // A refused switchover costs nothing, so retry soon: the replica may have recovered by then.
         attempts.put(shard, new Attempts(1, last.lastNanos, refused.text()));
         if (!refused.text().equals(last.refusal)) {
             context.note(
                     Effect.Note.Level.WARNING,
                     shard,
                     refused.code().name(),
-                    "Shard " + shard + " refuses its clients, and nobody takes over: " + refused.text() + ".");
+                    "The primary of shard " + shard + " rejects clients, but the automatic switchover failed: " + refused.text() + ".");
         }
     }
 }

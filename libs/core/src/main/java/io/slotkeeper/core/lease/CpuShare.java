@@ -5,8 +5,9 @@ import java.util.Collections;
 import java.util.Deque;
 
 /**
- * Estimates the share of a core that an agent can count on, from the length of the host's run queue. The leader makes leases long enough for that
- * share before the first one is late, which matters most at a cold start: there are no renewals to learn from, and the JVMs need the most CPU.
+ * Estimates the share of a core that an agent can rely on, from the length of the host's run queue. The leader makes
+ * leases long enough for that share before any renewal is late. This matters most at a cold start, when there are no
+ * renewals to learn from and the JVMs need the most CPU.
  *
  * <pre>
  * runnable threads per core    share    lease at the default setting
@@ -16,7 +17,8 @@ import java.util.Deque;
  * more than 16                 2.5 %    8 s
  * </pre>
  *
- * A queue counts when three samples in a row show it, and then for 30 s. Reads no clock.
+ * <p>A queue length takes effect when three consecutive samples show it, and then stays in effect for 30 s. This class
+ * reads no clock.
  */
 public final class CpuShare {
     private static final int SAMPLES = 3;
@@ -29,7 +31,7 @@ public final class CpuShare {
     private long millis = Long.MAX_VALUE;
     private long seenNanos;
 
-    /** Takes a sample. Returns the share in thousandths of a core, or 0 if the CPUs are not contended. */
+    /** Adds a sample. Returns the share in millicores, or 0 if the CPUs are not contended. */
     public long sample(double runnablePerCore, long now) {
         recent.addLast(runnablePerCore);
         if (recent.size() > SAMPLES) {
@@ -43,7 +45,7 @@ public final class CpuShare {
         return millis == Long.MAX_VALUE ? 0 : millis;
     }
 
-    /** Whether the next sample should follow soon: the estimate may be about to fall. */
+    /** Returns whether the next sample should be taken soon, because the estimate may be about to fall. */
     public boolean isUnsettled() {
         return recent.size() < SAMPLES || shareOf(recent.getLast()) < millis;
     }

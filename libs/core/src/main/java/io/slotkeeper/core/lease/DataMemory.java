@@ -9,61 +9,74 @@ import io.slotkeeper.core.protocol.Order;
 import io.slotkeeper.core.protocol.Rank;
 import java.util.Optional;
 
-/** What an agent remembers of its node's data, of this process and of the one before it, and when a primary's data may be marked as newer. */
+/**
+ * Tracks what an agent knows about its node's data, for the current server process and the previous one. Also decides
+ * when the agent reads the data's replication history, and when it may write a new history marker ({@link LineageNote})
+ * into a primary's data.
+ */
 public final class DataMemory {
     private static final long ROUND_NANOS = 1_000_000_000;
     private static final long LEAST_NANOS = 50_000_000;
     private static final long SOON_NANOS = 200_000_000;
-    /** Half a second with the heartbeat that follows. Two files of the same note pass for alike. */
+    /**
+     * The marker interval while writes are being replicated; half a second including the following heartbeat. Two RDB
+     * or AOF files with the same marker count as equally new.
+     */
     private static final long WRITTEN_NANOS = 450_000_000;
-    /** A process that is older when its agent first sees it may have served before it lost touch with the cluster. */
+    /**
+     * The maximum uptime of a process that counts as newly started when the agent first sees it. An older process may
+     * have served writes before it lost contact with the cluster.
+     */
     private static final long YOUNG_SECONDS = 60;
 
     private final LastWrite lastWrite = new LastWrite();
 
     private Optional<DataReport> newest = Optional.empty();
-    /** Of the process before the present one. */
+    /** The replication history of the previous process. */
     private Lineage former = Lineage.NONE;
-    /** What the node said last. */
-    private Optional<NodeView> seen = Optional.empty();
-    /** Its replication offset when it was last asked about its data. */
+    /** The node's last reported state. */
+    private Optional<NodeView> lastView = Optional.empty();
+    /** The node's replication offset when its data was last read. */
     private long toldOffset;
-    /** The present process has read a dump that ends before what the one before it had reached. */
+    /**
+     * Whether the current process has loaded an RDB that ends before the offset that the previous process had reached.
+     */
     private boolean beganEarlier;
-    /** The present process took the place of a primary, and does not say where its data comes from. */
+    /** Whether the current process has replaced a primary, and does not report where its data comes from. */
     private boolean beganAnywhere;
-    /** The present process has refused writes whenever it was seen, at first because it had just started. */
+    /** Whether the current process has rejected writes at every probe, beginning with the delay after its start. */
     private boolean untouched;
-    /** The newest election after which a leader let the node's data count. */
+    /** The latest election after which a leader accepted the node's data as authoritative. */
     private long election;
-    /** The newest election of another node after which a leader had the node go on. */
+    /** The latest election of another node after which a leader kept this node as the primary. */
     private long outlived;
 
     private Optional<Note> lastNote = Optional.empty();
 
-    /** What this agent has written into the data of a process. */
+    /** A history marker that this agent has written into the data of a process. */
     private record Note(String runId, String replicationId, Lineage lineage) {}
 
-    /** The node has answered. */
+    /** Records the node's state after a successful probe. */
     public void seen(NodeView view) {
         boolean known =
-                seen.filter(before -> before.runId().equals(view.runId())).isPresent();
+                lastView.filter(before -> before.runId().equals(view.runId())).isPresent();
         untouched = view.isUnproven() && (known ? untouched && view.refusesWrites() : !view.clusterOk());
         lastWrite.reached(view.replicationId(), view.offset());
-        if (seen.filter(before -> !before.runId().equals(view.runId())).isPresent()) {
-            beganEarlier = lacksWritesOf(view, seen.get());
-            beganAnywhere = seen.get().role() == NodeRole.PRIMARY
-                    && !view.replicationId().equals(seen.get().replicationId())
+        if (lastView.filter(before -> !before.runId().equals(view.runId())).isPresent()) {
+            beganEarlier = lacksWritesOf(view, lastView.get());
+            beganAnywhere = lastView.get().role() == NodeRole.PRIMARY
+                    && !view.replicationId().equals(lastView.get().replicationId())
                     && view.resumed().replicationId().isEmpty();
         }
-        seen = Optional.of(view);
+        lastView = Optional.of(view);
         outlived = view.role() == NodeRole.PRIMARY ? outlived : 0;
     }
 
     /**
-     * A leader's order is carried out. Some of them say that the node's data counts, and since which election.
+     * Records a leader's command that is being executed. Some commands imply that the node's data is authoritative as
+     * of a certain election.
      *
-     * @param epoch {@link Rank} of the order's shard epoch: the election's own, or the next one's
+     * @param epoch the {@link Rank} of the command's shard epoch, which is either that election's epoch or the next one
      */
     public void ordered(Order order, long epoch) {
         if (order instanceof Order.Promote) {
@@ -75,7 +88,7 @@ public final class DataMemory {
         } else if (order instanceof Order.Unfence) {
             outlived = Math.max(outlived, epoch - 1);
         } else if (order instanceof Order.Retire) {
-            // Its next shard counts elections of its own.
+            // The node's next shard numbers its elections independently.
             election = 0;
             outlived = 0;
             lastNote = Optional.empty();
@@ -84,7 +97,10 @@ public final class DataMemory {
         }
     }
 
-    /** Whether a new process goes on with the history of the one before, or names a dump's as its former one. */
+    /**
+     * Returns whether a restarted primary is behind its previous process. The new process either continues the same
+     * replication ID, or reports the ID of the RDB that it has loaded.
+     */
     private static boolean lacksWritesOf(NodeView view, NodeView before) {
         if (view.role() != NodeRole.PRIMARY || before.role() != NodeRole.PRIMARY) {
             return false;
@@ -99,10 +115,10 @@ public final class DataMemory {
     }
 
     /**
-     * The node was asked about its data.
+     * Records a data report that was just read from the node.
      *
-     * @param offset its replication offset in that moment
-     * @return the report, with what the node cannot tell by itself
+     * @param offset the node's replication offset at that time
+     * @return the report, completed with what only the agent knows
      */
     public DataReport told(DataReport report, long offset) {
         untouched &= newest.isPresent() || report.uptimeSeconds() <= YOUNG_SECONDS;
@@ -111,21 +127,24 @@ public final class DataMemory {
             former = newest.flatMap(DataReport::lineage).orElse(Lineage.NONE);
         }
         newest = Optional.of(report.with(mayHoldMoreThan(report.lineage()), untouched));
-        toldOffset = seen.map(NodeView::offset).orElse(0L);
+        toldOffset = lastView.map(NodeView::offset).orElse(0L);
         return newest.get();
     }
 
     private boolean mayHoldMoreThan(Optional<Lineage> noted) {
-        return seen.filter(NodeView::synced).isPresent()
+        return lastView.filter(NodeView::synced).isPresent()
                 && noted.filter(lineage -> !lastWrite.isNoteOf(lineage)).isPresent();
     }
 
     /**
-     * What a primary says to its replicas' agents while it has served nothing of a file that does not say where it ends. Its history changes when the
-     * first replica connects, its lineage does not; one that is not known yet covers nothing.
+     * Returns the restart details for a peer lease request. They are present while a restarted primary has accepted no
+     * writes, and has loaded a file that does not record its end offset, such as an AOF.
+     *
+     * <p>The primary's replication ID changes when the first replica connects, but its replication history does not. A
+     * history that the agent has not read yet is sent as empty, and covers nothing.
      */
     public Optional<EndorseRequest.Restart> restart() {
-        return seen.filter(view -> untouched && view.resumed().replicationId().isEmpty())
+        return lastView.filter(view -> untouched && view.resumed().replicationId().isEmpty())
                 .map(view -> new EndorseRequest.Restart(
                         view.replicationId(),
                         newest.filter(report -> report.runId().equals(view.runId()))
@@ -134,9 +153,12 @@ public final class DataMemory {
                                 .text()));
     }
 
-    /** Whether a replica may hold writes that the file of its restarted primary lacks. A link that looks up has yet to be found broken. */
+    /**
+     * Returns whether this replica may have writes that its restarted primary's file lacks. If the link still appears
+     * to be up, the replica has not noticed the restart yet, so the answer is yes.
+     */
     public boolean mayHoldMoreThan(EndorseRequest.Restart primary) {
-        Optional<NodeView> replica = seen.filter(view ->
+        Optional<NodeView> replica = lastView.filter(view ->
                 view.synced() && view.keys() > 0 && !view.replicationId().equals(primary.history()));
         if (replica.isEmpty()) {
             return false;
@@ -150,10 +172,16 @@ public final class DataMemory {
     }
 
     /**
-     * Whether the node is to be asked: another process or history is there, a replica's link has just broken, its data does not say yet that a
-     * leader has let it count, or it is time, which is sooner for a primary that has passed writes on.
+     * Returns whether the agent should read the node's data now. A read is due in these cases:
      *
-     * @param nanos since it was last asked
+     * <ul>
+     *   <li>the node has a new process or replication ID;
+     *   <li>a replica's link has just gone down;
+     *   <li>the data does not record the latest election yet;
+     *   <li>the regular interval has passed, which is shorter for a primary that has replicated writes.
+     * </ul>
+     *
+     * @param nanos the time since the last read
      */
     public boolean isDue(NodeView view, long nanos) {
         return nanos >= ROUND_NANOS
@@ -163,41 +191,50 @@ public final class DataMemory {
                 || (nanos >= WRITTEN_NANOS && mayNote(view) && view.offset() != toldOffset);
     }
 
-    /** A replica's link is down, and may have brought something since it was asked: it may even have been down then, too. */
+    /**
+     * Returns whether a replica's link is down and the replica may have received writes since the last read. This is
+     * possible even if the link was also down at that read.
+     */
     private boolean isOutdated(NodeView view) {
         return newest.orElseThrow().isOutdated(view)
                 || (view.synced() && !view.linkUp() && view.offset() != toldOffset);
     }
 
-    /** Whether its data does not say yet how new it is: if all nodes died now, nobody could tell. */
+    /**
+     * Returns whether the data does not record the latest election yet. If all nodes crashed now, this data could not
+     * be recognised as the newest.
+     */
     public boolean isUnmarked() {
         return newest.flatMap(DataReport::lineage)
                 .filter(lineage -> lineage.election() < election || lineage.outlived() < outlived)
                 .isPresent();
     }
 
-    /** The newest election after which the node's data counted, noted in it or not. */
+    /**
+     * Returns the latest election after which the node's data was authoritative, whether or not the data records it.
+     */
     public long newestElection() {
         return Math.max(Math.max(election, outlived), notedElection());
     }
 
-    /** The same, as far as the data says so itself. */
+    /** Returns the latest election that the data itself records. */
     public long notedElection() {
         return newest.flatMap(DataReport::lineage).map(Lineage::newestElection).orElse(0L);
     }
 
-    /** What was told last. */
+    /** Returns the latest data report. */
     public Optional<DataReport> newest() {
         return newest;
     }
 
     /**
-     * Whether a process came back with less than the one before it held, has yet to say, or cannot: a replica may hold the rest.
+     * Returns whether a restarted process may have less data than its predecessor, in which case a replica may have the
+     * rest. This includes a process whose data has not been read yet, or cannot be dated.
      *
-     * @param runId the process
+     * @param runId the run ID of the process
      */
     public boolean isOlder(String runId) {
-        if (beganEarlier && seen.filter(view -> view.runId().equals(runId)).isPresent()) {
+        if (beganEarlier && lastView.filter(view -> view.runId().equals(runId)).isPresent()) {
             return true;
         }
         if (newest.isEmpty()) {
@@ -206,7 +243,7 @@ public final class DataMemory {
         Optional<Lineage> known = newest.get().lineage();
         if (known.isEmpty()) {
             return beganAnywhere
-                    && seen.filter(view -> view.runId().equals(runId)).isPresent();
+                    && lastView.filter(view -> view.runId().equals(runId)).isPresent();
         }
         return newest.get().runId().equals(runId)
                 ? !known.get().covers(former)
@@ -214,8 +251,8 @@ public final class DataMemory {
     }
 
     /**
-     * While a primary that has started holds back copies nobody has decided yet whether its data counts: were it noted as newer, nobody could
-     * tell any more.
+     * Returns whether the agent may write a history marker into the node's data. A restarted primary gets none until
+     * its data is verified, because a new marker would make old data look new.
      */
     public static boolean mayNote(NodeView view) {
         return view.role() == NodeRole.PRIMARY
@@ -225,7 +262,11 @@ public final class DataMemory {
                 && !view.isUnproven();
     }
 
-    /** The note for what a primary has written since the last one, whatever {@code FUNCTION FLUSH} or {@code RESTORE} has made of that. */
+    /**
+     * Returns the replication history for the next marker, which covers the primary's writes since the previous marker.
+     * The history continues from this agent's last marker, even if {@code FUNCTION FLUSH} or {@code FUNCTION RESTORE}
+     * has removed or replaced that marker.
+     */
     public Lineage next(String replicationId, long offset) {
         String runId = newest.map(DataReport::runId).orElse("");
         Lineage next = lastNote.filter(note ->

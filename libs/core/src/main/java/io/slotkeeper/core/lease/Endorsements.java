@@ -12,36 +12,42 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * A primary's side of endorsements: which replicas' agents its {@link LeaseKeeper} asks, and whether all have promised. What they promise
- * is up to {@link Promises}.
+ * The primary's side of peer leases. Tracks which replicas' agents the {@link LeaseKeeper} asks, and whether all of
+ * them have granted a request. {@link Promises} is the replicas' side.
  */
 final class Endorsements {
     private List<Endorser> endorsers = List.of();
     private List<NodeId> replicas = List.of();
-    /** Questions whose answers would still give a right, by their round: where processors are scarce, answers come after the next question. */
+    /**
+     * The requests whose replies could still extend the lease, by round. Several can be pending, because replies can
+     * arrive after the next request when CPU is scarce.
+     */
     private final Map<Long, Question> open = new HashMap<>();
 
     private long round;
     private boolean asked;
     private long askedNanos;
 
-    /** Who has yet to promise, and how long the right to serve lasts when all have. */
+    /** A pending request: the peers that have not granted it yet, and when the lease expires if all of them do. */
     private record Question(Set<NodeId> missing, long untilNanos) {}
 
-    /** The shard's replicas, as a leader knows them; empty when nobody is to be asked. */
+    /** Sets the peers, as the leader has listed them. An empty list means that no peer is asked. */
     void replicas(List<Endorser> known) {
         if (!known.equals(endorsers)) {
             endorsers = known.stream().map(this::reachable).toList();
             List<NodeId> nodes = endorsers.stream().map(Endorser::node).toList();
             if (!replicas.containsAll(nodes)) {
-                // One that has joined was not asked.
+                // The pending requests were not sent to the new replica, so they no longer count.
                 open.clear();
             }
             replicas = nodes;
         }
     }
 
-    /** A leader that has just begun may not have heard a replica's agent yet; where it was before is worth a try. */
+    /**
+     * Keeps a peer's last known address if the leader sent none. A new leader may not have received a heartbeat from
+     * that agent yet.
+     */
     private Endorser reachable(Endorser endorser) {
         return endorser.port() != 0
                 ? endorser
@@ -51,18 +57,18 @@ final class Endorsements {
                         .orElse(endorser);
     }
 
-    /** The replicas whose agents are asked. */
+    /** Returns the replicas whose agents are asked. */
     List<NodeId> replicas() {
         return replicas;
     }
 
-    /** What was promised to a process is nothing to the next one. */
+    /** Drops all pending requests. A peer lease applies to one server process, and not to its successor. */
     void forget() {
         asked = false;
         open.clear();
     }
 
-    /** Asks all of them, unless there are none or they have just been asked. */
+    /** Starts a new round of requests to all peers, unless there are no peers or the last round is too recent. */
     Optional<LeaseEffect.Ask> ask(NodeId node, String runId, LeaseTiming timing, long now) {
         OptionalLong again = againNanos(timing);
         if (endorsers.isEmpty() || (again.isPresent() && now - again.getAsLong() < 0)) {
@@ -76,12 +82,12 @@ final class Endorsements {
         return Optional.of(new LeaseEffect.Ask(round, endorsers, node, runId, timing));
     }
 
-    /** When they may be asked once more; empty when they have not been asked. */
+    /** Returns the earliest time for the next round; empty if there has been no round yet. */
     OptionalLong againNanos(LeaseTiming timing) {
         return asked ? OptionalLong.of(askedNanos + timing.askBeforeNanos() / 2) : OptionalLong.empty();
     }
 
-    /** One of them has answered. Returns how long the right to serve lasts if all have promised. */
+    /** Processes a peer's reply. Returns the new expiry time of the lease if all peers have granted the request. */
     OptionalLong answered(LeaseEvent.Answered answer) {
         Question question = open.get(answer.round());
         if (question == null || !answer.promised()) {

@@ -9,10 +9,10 @@ import io.slotkeeper.core.protocol.FenceReport;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Writes the fences that agents report into the history, each once. Belongs to one leadership. */
+/** Records each fence that an agent reports in the history, exactly once. An instance belongs to one leadership. */
 final class FenceHistory {
     private final LoopContext context;
-    /** By agent, the last report that was recorded. */
+    /** The last recorded fence report, by agent name. */
     private final Map<String, Recorded> recorded = new HashMap<>();
 
     private record Recorded(String instance, long number) {}

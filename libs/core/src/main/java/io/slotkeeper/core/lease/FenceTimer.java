@@ -8,12 +8,16 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Measures how long an agent's primary rejects writes because of a fence, and keeps each result until a leader can be expected to have it. The
- * agent does this because a fence may begin and end while there is no leader. Reads no clock.
+ * Measures how long an agent's primary rejects writes because of a fence, and keeps each result until a leader has most
+ * likely received it. The agent measures this because a fence can begin and end while there is no leader. This class
+ * reads no clock.
  */
 public final class FenceTimer {
     private static final int MOST_REPORTS = 8;
-    /** A heartbeat may be lost, so each report goes into this many of those that follow a lease. */
+    /**
+     * How many heartbeats carry each report, because a heartbeat can be lost. Only heartbeats that follow a lease grant
+     * count.
+     */
     private static final int REPEATS = 2;
 
     private final Deque<FenceReport> reports = new ArrayDeque<>();
@@ -25,7 +29,7 @@ public final class FenceTimer {
 
     private record Fence(String runId, FenceReport.Cause cause, long sinceNanos) {}
 
-    /** The agent is about to fence the node itself. */
+    /** Records that the agent is about to fence the node because its lease has expired. */
     public void onLeaseExpired() {
         leaseExpired = true;
     }
@@ -34,7 +38,10 @@ public final class FenceTimer {
         leaderHeard = true;
     }
 
-    /** Takes a fresh view of the node. A fence that ends with a demotion or a restart is part of a failover and is not reported. */
+    /**
+     * Processes the node's latest state. A fence that ends with a demotion or a restart is part of a failover, and is
+     * not reported.
+     */
     public void onView(NodeView view, long now) {
         boolean serves = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
         fence = fence.filter(open -> serves && open.runId.equals(view.runId()));
@@ -56,7 +63,7 @@ public final class FenceTimer {
         return leaseExpired ? FenceReport.Cause.LEASE_EXPIRED : FenceReport.Cause.OTHER;
     }
 
-    /** Returns the report for the note that is being sent, and counts it as sent. */
+    /** Returns the report to include in the heartbeat that is being sent, and counts it as sent. */
     public Optional<FenceReport> takeForNote() {
         Optional<FenceReport> oldest = Optional.ofNullable(reports.peek());
         if (oldest.isPresent() && leaderHeard && ++sent == REPEATS) {

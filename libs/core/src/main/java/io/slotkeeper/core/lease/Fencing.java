@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * How far the fence of a {@link LeaseKeeper} has got.
+ * Tracks the progress of a fence that the {@link LeaseKeeper} has started.
  *
  * <pre>
- * NONE     begins                                                  → FENCING
- * FENCING  the node confirms                                       → FENCED
- * FENCING  it does not, although its process and this agent have
- *          both had a processor for as long as it may take         → the process is killed, once
+ * state    event                                                     result
+ * NONE     the keeper starts a fence                                 FENCING
+ * FENCING  the node confirms the fence                               FENCED
+ * FENCING  the node has not confirmed it, although both the server   the process is killed, once
+ *          and the agent have had a CPU for the whole timeout
  * </pre>
  *
- * A process that waits for a processor reads no command, and an agent that is not run reads no answer. Neither says anything
- * about the node, so that time does not count.
+ * <p>Time without a CPU does not count towards the timeout, because it does not show that the node hangs. A server that
+ * waits for a CPU cannot read the command, and a stalled agent cannot read the reply.
  */
 final class Fencing {
     private enum State {
@@ -26,13 +27,13 @@ final class Fencing {
     private State state = State.NONE;
     private long sinceNanos;
     private long standstillBefore;
-    /** How long the process had waited for a processor when this began; empty until it was looked at. */
+    /** The server's total CPU wait time when the fence began; empty until the first measurement. */
     private OptionalLong waitedBefore = OptionalLong.empty();
 
     private long nextLookNanos;
     private boolean killed;
 
-    /** The node is not fenced by the keeper, or it is another process. */
+    /** Resets the state: the keeper no longer fences the node, or the node has a new process. */
     void end() {
         state = State.NONE;
         killed = false;
@@ -44,7 +45,7 @@ final class Fencing {
         }
     }
 
-    /** It has been for some time. */
+    /** Takes over a fence that is already in place. */
     void standing() {
         state = State.FENCED;
     }
@@ -53,7 +54,7 @@ final class Fencing {
         return state == State.NONE;
     }
 
-    /** It was begun, and is not confirmed. */
+    /** Returns whether the fence has been started but not confirmed. */
     boolean isOpen() {
         return state == State.FENCING;
     }
@@ -63,9 +64,9 @@ final class Fencing {
     }
 
     /**
-     * Begins.
+     * Starts the fence and returns the effects to perform.
      *
-     * @param standstill for how long the keeper was not run so far
+     * @param standstill the agent's total stall time so far, in nanoseconds
      */
     List<LeaseEffect> begin(String runId, long standstill, long now) {
         state = State.FENCING;
@@ -77,12 +78,15 @@ final class Fencing {
         return List.of(new LeaseEffect.Fence(), new LeaseEffect.Examine(runId));
     }
 
-    /** When the fence began. */
+    /** Returns when the fence was started. */
     long sinceNanos() {
         return sinceNanos;
     }
 
-    /** Whether the process must be looked at once more: it may have had its time. */
+    /**
+     * Returns whether the server's CPU wait time must be measured again, because the timeout may have expired. If so,
+     * schedules the next measurement.
+     */
     boolean asksForALook(long patience, long standstill, long now) {
         boolean asks = isOverdue(patience, standstill, now) && now - nextLookNanos >= 0;
         if (asks) {
@@ -96,10 +100,10 @@ final class Fencing {
     }
 
     /**
-     * The process was looked at.
+     * Processes a measurement of the server's CPU wait time.
      *
-     * @param waited for how long it has waited for a processor since its start
-     * @return whether it must be killed now
+     * @param waited the total time for which the process has waited for a CPU since its start, in nanoseconds
+     * @return whether the process must be killed now
      */
     boolean examined(long waited, long patience, long standstill, long now) {
         if (waitedBefore.isEmpty()) {

@@ -4,28 +4,32 @@ import io.slotkeeper.core.protocol.Lineage;
 import io.slotkeeper.core.protocol.NodeView;
 
 /**
- * Where in its replication history a node had its last write, at the latest. The offset of an idle shard grows too, by the primary's signs of
- * life; but one of these is shorter than any write, and they come seconds apart.
+ * Tracks an upper bound for the replication offset of a node's last write. The offset of an idle shard also grows,
+ * because the primary sends PINGs. A PING can be recognised because it is shorter than any write, and PINGs are seconds
+ * apart.
  */
 final class LastWrite {
     private String history = "";
-    private long reached;
+    private long latestOffset;
     private long written;
 
-    /** The node has told its offset. Answers on two connections may overtake each other. */
+    /**
+     * Records an offset that the node has reported. Ignores older offsets, because replies on two connections can
+     * arrive out of order.
+     */
     void reached(String replicationId, long offset) {
         boolean sameHistory = history.equals(replicationId);
-        if (sameHistory && offset <= reached) {
+        if (sameHistory && offset <= latestOffset) {
             return;
         }
-        if (!sameHistory || offset - reached != NodeView.SIGN_OF_LIFE_BYTES) {
+        if (!sameHistory || offset - latestOffset != NodeView.SIGN_OF_LIFE_BYTES) {
             written = offset;
         }
         history = replicationId;
-        reached = offset;
+        latestOffset = offset;
     }
 
-    /** Whether it is known to be the one that noted this lineage. */
+    /** Returns whether the last write is known to be the marker of the given replication history. */
     boolean isNoteOf(Lineage lineage) {
         return lineage.last()
                 .filter(note -> history.startsWith(note.history()))

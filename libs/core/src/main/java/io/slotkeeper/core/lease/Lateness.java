@@ -3,15 +3,16 @@ package io.slotkeeper.core.lease;
 import io.slotkeeper.core.protocol.LeaseTiming;
 
 /**
- * Whether a keeper has noticed the end of the right to serve too late. Whatever harm there was is done then, and a keeper that was not run knows
- * nothing of the node or the others: it listens first, which spares clients needless refusals. Reads no clock.
+ * Detects that a stalled {@link LeaseKeeper} has noticed the expiry of its lease too late. Any harm is already done by
+ * then, and the keeper's knowledge of the node and its peers is outdated. The keeper therefore waits briefly for a new
+ * lease before it fences, which spares clients needless errors. This class reads no clock.
  */
 final class Lateness {
-    /** It waits for so many times fence-within for a lease or endorsements before it fences. */
+    /** How long the keeper waits for a lease or peer lease before it fences, as a multiple of fence-within. */
     private static final int PATIENCE = 2;
 
     private final Standstill standstill;
-    /** The right was valid when it was last looked at. */
+    /** Whether the lease was valid at the last check. */
     private boolean wasValid;
 
     private boolean late;
@@ -22,13 +23,13 @@ final class Lateness {
         this.standstill = standstill;
     }
 
-    /** The right is valid. */
+    /** Records that the lease is valid. */
     void valid() {
         wasValid = true;
         late = false;
     }
 
-    /** The right is of no matter any more: the node is fenced for another reason, or gone. */
+    /** Resets the state, because the lease no longer matters: the node is down, or is fenced for another reason. */
     void forget() {
         wasValid = false;
         late = false;
@@ -38,7 +39,10 @@ final class Lateness {
         return late;
     }
 
-    /** The right is over. Returns for how long the keeper is still to listen; 0 if it has to fence. */
+    /**
+     * Records that the lease has expired. Returns how many more nanoseconds the keeper should wait; 0 if it must fence
+     * now.
+     */
     long over(long endedNanos, LeaseTiming timing, long now) {
         if (wasValid) {
             wasValid = false;

@@ -8,12 +8,12 @@ import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import java.util.Optional;
 
-/** What the agent has to do to keep its node within its rights. */
+/** An output of the {@link LeaseKeeper}: an action that the agent must perform to enforce the lease. */
 public sealed interface LeaseEffect {
-    /** Ask all of them for an endorsement of this process; every answer is a {@link LeaseEvent.Answered}. */
+    /** Requests a peer lease for this process from all peers. Each reply arrives as a {@link LeaseEvent.Answered}. */
     record Ask(long round, List<Endorser> endorsers, NodeId primary, String runId, LeaseTiming timing)
             implements LeaseEffect {
-        /** The question to one of them. */
+        /** Builds the request for one peer. */
         public EndorseRequest request(Endorser endorser, boolean fenced, DataMemory data) {
             return fenced
                     ? new EndorseRequest(
@@ -28,24 +28,29 @@ public sealed interface LeaseEffect {
         }
     }
 
-    /** Make the node refuse writes; the end is a {@link LeaseEvent.FenceEnded}. */
+    /** Fences the node, so that it rejects writes. The result arrives as a {@link LeaseEvent.FenceEnded}. */
     record Fence() implements LeaseEffect {}
 
-    /** Set the fence again, which somebody else has lifted; the next {@link LeaseEvent.NodeSeen} tells whether it stands. */
+    /**
+     * Restores a fence that was lifted outside Slotkeeper. The next {@link LeaseEvent.NodeSeen} shows whether this
+     * succeeded.
+     */
     record Refence() implements LeaseEffect {}
 
-    /** Find out for how long this process has waited for a processor; the answer is a {@link LeaseEvent.Examined}. */
+    /** Measures how long the process has waited for a CPU. The result arrives as a {@link LeaseEvent.Examined}. */
     record Examine(String runId) implements LeaseEffect {}
 
-    /** Kill this process: it did not confirm its fence in time. */
+    /** Kills the process, because it has not confirmed its fence in time. */
     record Kill(String runId, KillReason reason) implements LeaseEffect {}
 
-    /** End the server's own pause, unless a new one has been ordered: a fence has taken its place. */
+    /**
+     * Ends the server's {@code CLIENT PAUSE}, which a fence has replaced, unless the leader has requested a new pause.
+     */
     record Unpause() implements LeaseEffect {}
 
-    /** Let the node take writes again. */
+    /** Lifts the fence, so that the node accepts writes again. */
     record Unfence() implements LeaseEffect {}
 
-    /** Send a {@link LeaseEvent.Tick} at that time of the agent's clock; replaces an earlier wish. */
+    /** Requests a {@link LeaseEvent.Tick} at the given time on the agent's clock. Replaces any earlier request. */
     record WakeAt(long nanos) implements LeaseEffect {}
 }

@@ -5,43 +5,48 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 
-/** Something that the keeper of a node's lease has to know. */
+/** An input of the {@link LeaseKeeper}. */
 public sealed interface LeaseEvent {
-    /** Time has passed; sent when {@link LeaseEffect.WakeAt} is due, and now and then. */
+    /** A timer tick. Sent periodically, and when a {@link LeaseEffect.WakeAt} is due. */
     record Tick() implements LeaseEvent {}
 
-    /** The leader acknowledged a heartbeat. */
+    /** The leader has acknowledged a heartbeat with a lease. */
     record Granted(LeaseGrant grant) implements LeaseEvent {}
 
     /**
-     * The node answered.
+     * The node has answered a probe.
      *
-     * @param id its node id
-     * @param runId its process
-     * @param primary it is a primary and owns slots
-     * @param fenced it refuses writes because it was told to
-     * @param empty it holds no keys, or may lack some that the process before it had
+     * @param id the node ID
+     * @param runId the run ID of the node's process
+     * @param primary whether the node is a primary that owns slots
+     * @param fenced whether the node is fenced
+     * @param empty whether the node has no keys, or may lack keys that its previous process had
      */
     record NodeSeen(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
 
-    /** The node's process is gone. */
+    /** The node's process is down. */
     record NodeGone() implements LeaseEvent {}
 
     /**
-     * The leader had the node promoted.
+     * The leader has sent a command to promote the node.
      *
-     * @param readNanos when the order was read
-     * @param guard tells it from others, and from the same order that comes once more
+     * @param readNanos when the agent read the command
+     * @param guard distinguishes the command from other commands and from its own duplicates
      */
     record Promoted(String runId, long readNanos, LeaseTiming timing, Guard guard) implements LeaseEvent {}
 
-    /** The leader had the node fenced, by an order of that shard epoch: only a later order of a leader may lift that. */
+    /**
+     * The leader has sent a command to fence the node, with the given shard epoch. Only a later command from a leader
+     * may lift this fence.
+     */
     record FenceOrdered(long epoch) implements LeaseEvent {}
 
     /**
-     * The leader had the node's writes paused; when that time has come without another word, the node must be fenced.
+     * The leader has paused writes on the node. If the leader has not ended the pause by {@code untilNanos}, the node
+     * must be fenced.
      *
-     * @param graceNanos by which the server's own pause was made longer: see {@link LeaseKeeper#pauseGraceNanos}
+     * @param graceNanos how much longer the server's own {@code CLIENT PAUSE} lasts; see
+     *     {@link LeaseKeeper#pauseGraceNanos}
      */
     record WritesPaused(long untilNanos, long graceNanos) implements LeaseEvent {
         public WritesPaused(long untilNanos) {
@@ -49,22 +54,26 @@ public sealed interface LeaseEvent {
         }
     }
 
-    /** The leader had the pause ended. */
+    /** The leader has ended the write pause. */
     record WritesResumed() implements LeaseEvent {}
 
-    /** The leader had the node's fence lifted. */
+    /** The leader has sent a command to lift the node's fence. */
     record UnfenceOrdered() implements LeaseEvent {}
 
-    /** An {@link LeaseEffect.Ask} was answered by one of those asked. */
+    /** A peer has replied to a {@link LeaseEffect.Ask}. */
     record Answered(long round, NodeId by, boolean promised) implements LeaseEvent {}
 
-    /** An {@link LeaseEffect.Fence} ended: the node refuses writes, or nobody knows. */
+    /**
+     * A {@link LeaseEffect.Fence} has completed. If {@code done} is true, the node rejects writes; otherwise its state
+     * is unknown.
+     */
     record FenceEnded(boolean done) implements LeaseEvent {}
 
     /**
-     * An {@link LeaseEffect.Examine} ended.
+     * A {@link LeaseEffect.Examine} has completed.
      *
-     * @param waitedNanos for how long the process could have run since its start, and had no processor; 0 when nobody can tell
+     * @param waitedNanos the total time for which the process was runnable but had no CPU, since its start; 0 if
+     *     unknown
      */
     record Examined(String runId, long waitedNanos) implements LeaseEvent {}
 }

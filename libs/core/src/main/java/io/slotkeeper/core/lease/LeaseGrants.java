@@ -9,17 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The leader's side of leases: which heartbeats may be acknowledged, and until when a lease may still be in use. Soft state
- * of one leader, on its own clock; no I/O. Belongs to one control loop.
+ * The leader's lease bookkeeping: which heartbeats may be acknowledged with a lease, and until when each lease may
+ * still be in use. A heartbeat may be acknowledged only if a quorum has confirmed the leadership after that heartbeat
+ * arrived.
  *
- * <pre>
- * begin(sessions)   heartbeats that are here now wait for a confirmation of leadership; one round at a time
- * confirmed(round)  they may be acknowledged: the leadership was confirmed after they had arrived
- * doubted(round)    they may not; later ones try again
- * </pre>
+ * <ul>
+ *   <li>{@link #begin} starts a confirmation round for the heartbeats that have arrived. Only one round runs at a time.
+ *   <li>{@link #confirmed} returns these heartbeats, which may now be acknowledged.
+ *   <li>{@link #doubted} ends the round without any lease. The next round tries again.
+ * </ul>
+ *
+ * <p>This is in-memory state of one leadership, with times on the leader's clock. The class does no I/O and belongs to
+ * one control loop.
  */
 public final class LeaseGrants {
-    /** A round that nobody ended is given up after so many milliseconds. */
+    /** The time after which a round without a result is abandoned. */
     static final long ROUND_LASTS_MILLIS = 2000;
 
     private final Map<String, Long> harmlessFrom = new HashMap<>();
@@ -39,23 +43,24 @@ public final class LeaseGrants {
     }
 
     /**
-     * This coordinator leads from now on: any lease of former leaders may be valid.
+     * Creates the state for a new leadership. Any lease from an earlier leader may still be valid.
      *
-     * @param longest the longest that they may have granted
+     * @param longest the longest lease that an earlier leader may have granted
      */
     public LeaseGrants(LeaseTiming longest, Moment now) {
         this.allHarmlessFromNanos = now.nanos() + longest.harmlessAfterNanos();
     }
 
-    /** Whether a round may begin: none is under way. */
+    /** Returns whether a new round may begin, because none is in progress. */
     public boolean mayBegin(Moment now) {
         return !open || now.millisSince(beganNanos) > ROUND_LASTS_MILLIS;
     }
 
     /**
-     * Begins a round for all heartbeats that have arrived. Returns its number.
+     * Begins a round for all heartbeats that have arrived, and returns its number.
      *
-     * @param number never used before, nor by an earlier leadership: a late answer to that one must not count
+     * @param number a number that no round has used, not even in an earlier leadership, so that a late reply to an old
+     *     round does not count
      */
     public long begin(long number, Collection<AgentSession> heard, Moment now) {
         waiting = List.copyOf(heard);
@@ -65,7 +70,10 @@ public final class LeaseGrants {
         return round;
     }
 
-    /** The leadership was confirmed by a round. Returns the heartbeats that it covers; none when the round is not open. */
+    /**
+     * Ends a round that has confirmed the leadership. Returns the heartbeats that the round covers; none if the round
+     * is not the open one.
+     */
     public List<AgentSession> confirmed(long number) {
         if (!open || number != round) {
             return List.of();
@@ -77,8 +85,9 @@ public final class LeaseGrants {
     }
 
     /**
-     * Whether this leadership was confirmed after an agent's process had been heard. Only then does that process, which
-     * remembers terms since its start, know of every leader that came after this one.
+     * Returns whether this leadership was confirmed after a heartbeat from the given agent process had arrived. An
+     * agent process remembers only the terms that it has seen since its start. The confirmation proves that any later
+     * leader contacts the process after its start, so that the process will know that leader's term.
      */
     public boolean knows(AgentSession session) {
         return session.report()
@@ -87,36 +96,41 @@ public final class LeaseGrants {
                 .equals(confirmedInstances.get(session.report().identity().name()));
     }
 
-    /** A round did not confirm the leadership. */
+    /** Ends a round that has not confirmed the leadership. */
     public void doubted(long number) {
         if (number == round) {
             open = false;
         }
     }
 
-    /** Whether that very heartbeat was acknowledged. Once more would tell its agent nothing. */
+    /**
+     * Returns whether this exact heartbeat has been acknowledged. A second acknowledgement would not extend the lease.
+     */
     public boolean isAcknowledged(AgentSession session) {
         return Heartbeat.of(session)
                 .equals(acknowledged.get(session.report().identity().name()));
     }
 
-    /** A heartbeat is acknowledged: its agent may hold a lease that is counted from it. */
+    /** Records that a heartbeat is acknowledged. Its agent may now hold a lease that counts from that heartbeat. */
     public void granted(AgentSession session, LeaseTiming timing) {
         acknowledged.put(session.report().identity().name(), Heartbeat.of(session));
         holdsFrom(session.report().identity().name(), session.heardNanos(), timing);
     }
 
-    /** An agent may hold a lease that began no later than a moment on this coordinator's clock. */
+    /** Records that an agent may hold a lease that began at or before the given time on this coordinator's clock. */
     public void holdsFrom(String agent, long nanos, LeaseTiming timing) {
         harmlessFrom.merge(agent, nanos + timing.harmlessAfterNanos(), (one, other) -> one - other > 0 ? one : other);
     }
 
-    /** Whether the node beside an agent refuses writes for certain, if that agent got no lease but from here. */
+    /**
+     * Returns whether the agent's node certainly rejects writes, provided that the agent holds no lease from another
+     * source, such as a peer lease.
+     */
     public boolean isOver(String agent, Moment now) {
         return now.nanos() - endNanos(agent) >= 0;
     }
 
-    /** Milliseconds until {@link #isOver}, rounded up; 0 when it is over. */
+    /** Returns the milliseconds until {@link #isOver} becomes true, rounded up; 0 if it already is. */
     public long remainingMillis(String agent, Moment now) {
         return Math.max(0, (endNanos(agent) - now.nanos() + 999_999) / 1_000_000);
     }

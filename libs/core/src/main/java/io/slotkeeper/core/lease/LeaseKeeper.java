@@ -11,40 +11,49 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The agent's side of leases: decides whether its node may accept writes. {@code (state, event, now) → effects}; reads no
- * clock and does no I/O. Belongs to one agent.
+ * The agent's side of leases: decides whether the agent's node may accept writes. This is a state machine,
+ * {@code (state, event, now) → effects}, that reads no clock and does no I/O. An instance belongs to one agent.
  *
  * <pre>
- * the node is               and the right to serve is          the keeper
- * no primary, or has none   of no matter                        does nothing
- * primary with replicas     valid                               lets it serve
- *                           over in less than ask-before        asks all replicas' agents for endorsements
- *                           over                                fences the node; goes on asking
- *                           over, the fence is not confirmed    kills the node when it had half of fence-within for it, see
- *                                                               {@link Fencing}; a second when hurry saves nothing: the keeper
- *                                                               was not run in time, or the process has just started and
- *                                                               refuses writes anyway
- *                           over for more than fence-within     listens first, and fences the node a little later: the keeper
- *                           when that is noticed                was not run in time, see the gap in docs/safety.md
- *                           valid again                         lifts its own fence, never that of a leader
- * primary that has not      over                                the same fence and kill as without the order
+ * node                         lease                          action
+ * not a primary, or a primary  any                            none
+ * without replicas
+ * primary with replicas        valid                          let the node serve
+ *                              expires within ask-before      request a peer lease from all replicas' agents
+ *                              expired                        fence the node; keep requesting peer leases
+ *                              expired, fence not confirmed   kill the node after the fence timeout
+ *                              expired, and noticed more      wait briefly for a lease, then fence: the agent
+ *                              than fence-within too late     was stalled ("The gap" in docs/safety.md)
+ *                              valid again                    lift the keeper's own fence, never a leader's
+ * primary that has not         expired                        fence and kill, as without the leader's command
  * confirmed a leader's fence
- * primary whose fence       of no matter                        sets it again
- * somebody else has lifted
- * primary that restarted    not given by a leader since         asks nobody: a replica may hold the data, and only a leader
- * without its data                                              can tell; so the node is fenced until then
- * primary, writes paused    of no matter                        fences the node when the pause was not ended by order: a
- *                           once the pause is over              replica may have been promoted, or slots given away; only a
- *                                                               leader lifts that. A process that restarts has forgotten its pause, or that fence: the pause is over at once
+ * primary whose fence was      any                            restore the fence
+ * lifted outside Slotkeeper
+ * primary that restarted       none from a leader since       request no peer lease, so that the node stays
+ * without its data             the restart                    fenced: a replica may have the data, and only
+ *                                                             a leader can decide
+ * primary whose write pause    any                            fence the node until a leader lifts the fence:
+ * expired before the leader                                   a replica may have been promoted, or slots may
+ * ended it                                                    have changed owner
  * </pre>
  *
- * <p>The right to serve belongs to one process (run id) and lasts until the latest of: {@code lease} after an acknowledged
- * heartbeat was sent, {@code lease} after all replicas' agents were asked and promised, and {@code lease} after the newest
- * order to promote the node was read. The keeper begins its work with the first lease, promotion or fence by order: before, it cannot know whether the
- * node is its business.
+ * <p>The fence timeout is half of fence-within; see {@link Fencing}. It is one second if speed gains nothing, because
+ * the agent was stalled, or because the process has just started and rejects writes anyway. A restarted process has
+ * lost its write pause, or the fence that replaced it, so its pause counts as expired at once.
+ *
+ * <p>A lease belongs to one server process (run ID). It expires one {@code lease} after the latest of these times:
+ *
+ * <ul>
+ *   <li>the agent sent a heartbeat that the leader acknowledged;
+ *   <li>the agent sent a peer lease request that all replicas' agents granted;
+ *   <li>the agent read the newest command to promote the node.
+ * </ul>
+ *
+ * <p>The keeper starts to enforce leases with the first lease, promote command or fence command. Until then it cannot
+ * know whether Slotkeeper manages the node.
  */
 public final class LeaseKeeper {
-    /** A fence that nobody has to hurry for may take so long on a busy machine. */
+    /** The timeout of a fence that is not urgent. A busy machine may need this long. */
     private static final long CALM_FENCE_NANOS = 1_000_000_000;
 
     private final List<LeaseEffect> effects = new ArrayList<>();
@@ -52,15 +61,15 @@ public final class LeaseKeeper {
     private NodeId node;
     private String runId = "";
     private boolean primary;
-    /** A lease was granted, or a promotion or a fence ordered, since this keeper began. */
+    /** Whether this keeper has received a lease, a promote command or a fence command since it started. */
     private boolean guards;
 
     private final Restarts restarts = new Restarts();
-    /** The shard has no replicas. */
+    /** Whether the shard has no replicas. */
     private boolean alone;
 
     private long term;
-    /** Send time of the heartbeat that the newest grant is for. */
+    /** The send time of the heartbeat that the latest grant acknowledges. */
     private long grantedSentNanos;
 
     private boolean holds;
@@ -71,38 +80,38 @@ public final class LeaseKeeper {
 
     private Optional<Guard> promotion = Optional.empty();
     private boolean fencedByOrder;
-    /** The node has not confirmed the leader's fence, and may still use the right that it had. */
+    /** Whether the node has not confirmed a leader's fence yet, and may still be using its lease. */
     private boolean orderIsOpen;
 
     private long fenceEpoch;
     private final WritePause pause = new WritePause();
-    /** The fence stands for a pause that ran out. */
+    /** Whether the fence replaces a write pause that has expired. */
     private boolean fencedByPause;
 
     private final Lateness lateness = new Lateness(standstill);
     private final LiftedFence lifted = new LiftedFence();
 
     /**
-     * A keeper without any right yet.
+     * Creates a keeper that holds no lease.
      *
-     * @param timing in force until a leader says otherwise
+     * @param timing the lease timing to use until a leader sends another
      */
     public LeaseKeeper(LeaseTiming timing) {
         this.timing = timing;
     }
 
-    /** Takes in one event and returns what is to be done, in order. */
+    /** Processes one event and returns the effects to perform, in order. */
     public List<LeaseEffect> step(LeaseEvent event, long now) {
         effects.clear();
         standstill.runs(now);
         if (event instanceof LeaseEvent.Granted grant) {
             granted(grant.grant());
-        } else if (event instanceof LeaseEvent.NodeSeen seen) {
-            seen(seen, now);
+        } else if (event instanceof LeaseEvent.NodeSeen probe) {
+            seen(probe, now);
         } else if (event instanceof LeaseEvent.NodeGone) {
             gone();
-        } else if (event instanceof LeaseEvent.Promoted promoted) {
-            promoted(promoted, now);
+        } else if (event instanceof LeaseEvent.Promoted promote) {
+            promoted(promote, now);
         } else if (event instanceof LeaseEvent.FenceOrdered ordered) {
             orderedFence(ordered.epoch());
         } else if (event instanceof LeaseEvent.UnfenceOrdered) {
@@ -114,8 +123,8 @@ public final class LeaseKeeper {
                 fencing.confirmed();
                 orderIsOpen = false;
             }
-        } else if (event instanceof LeaseEvent.Examined examined) {
-            examined(examined, now);
+        } else if (event instanceof LeaseEvent.Examined measurement) {
+            examined(measurement, now);
         } else {
             pauseChanged(event);
         }
@@ -124,8 +133,7 @@ public final class LeaseKeeper {
     }
 
     private void orderedFence(long epoch) {
-        // A leader takes the node for its business, so the process that comes after this one must not serve without a
-        // lease.
+        // A leader manages this node, so the node's next process must not serve without a lease.
         guards = true;
         orderIsOpen |= holds && !fencedByOrder && !fencing.isConfirmed();
         fencedByOrder = true;
@@ -147,7 +155,8 @@ public final class LeaseKeeper {
         } else if (event instanceof LeaseEvent.WritesResumed) {
             pause.end();
             if (fencedByPause) {
-                // The leader knows by now that nobody else serves: from here on the fence is the keeper's own.
+                // The leader now knows that no other node serves the shard. The fence becomes the keeper's own, which a
+                // lease lifts.
                 fencedByPause = false;
                 fencedByOrder = false;
                 fencing.standing();
@@ -156,61 +165,73 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Whether a leader's order may lift the node's fence: not that of a primary without a lease. A keeper that has just begun
-     * waits for the first one, since the order may be that of a leader of long ago. Nor does an order lift a fence of its own
-     * shard epoch: it was sent before that, and came late.
+     * Returns whether a leader's command may lift the node's fence. A primary stays fenced in these cases:
      *
-     * @param epoch shard epoch of the order
+     * <ul>
+     *   <li>The primary has replicas, and no valid lease.
+     *   <li>The keeper has not received its first lease yet, because the command could come from a leader that was
+     *       deposed long ago.
+     *   <li>The command's shard epoch is not above the fence's. Such a command was sent before the fence, and was
+     *       delayed.
+     * </ul>
+     *
+     * @param epoch the shard epoch of the command
      */
     public boolean mayUnfence(long epoch, long now) {
         return !primary || (epoch > fenceEpoch && guards && (alone || isValid(now)));
     }
 
-    /** Whether an {@link Order.AllowSync} is about the present process: a later one may have started with older data. */
+    /**
+     * Returns whether an {@link Order.AllowSync} was issued for the current process. A later process may have started
+     * with older data.
+     */
     public boolean mayFeed(Guard guard) {
         return guard.notAfterNanos() == Long.MAX_VALUE
                 || !restarts.isAfter(guard.notAfterNanos() - Order.AllowSync.LASTS_NANOS);
     }
 
-    /** Whether the node is fenced once its right to serve is over: see the class. */
+    /** Returns whether the keeper fences the node when its lease expires; see the class comment. */
     public boolean guards() {
         return guards;
     }
 
     /**
-     * By how much the server's own pause is to be longer than usual. So long it is not killed for a fence that it does not confirm; the price is
-     * that writes wait as long if the agent dies.
+     * Returns how much longer than usual the server's own {@code CLIENT PAUSE} should last. During that time the server
+     * is not killed for an unconfirmed fence. In return, writes wait that much longer if the agent crashes.
      */
     public long pauseGraceNanos() {
         return alone ? Order.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
     }
 
-    /** The durations that it counts with. */
+    /** Returns the lease timing that the keeper currently uses. */
     public LeaseTiming timing() {
         return timing;
     }
 
-    /** How long the leases last that it counts with. */
+    /** Returns the lease length that the keeper currently uses. */
     public long leaseMillis() {
         return timing.leaseMillis();
     }
 
-    /** Whether the node is fenced or just being fenced, by this keeper or by order. */
+    /** Returns whether the node is fenced or is being fenced, by this keeper or by a leader's command. */
     public boolean isFenced() {
         return !fencing.isNone() || fencedByOrder;
     }
 
-    /** Whether the node is being fenced, and has not confirmed it. */
+    /** Returns whether the node is being fenced and has not confirmed the fence yet. */
     public boolean isFencing() {
         return fencing.isOpen();
     }
 
-    /** Whether the node, as it was last seen, may accept writes. */
+    /** Returns whether the node, in its last known state, may accept writes. */
     public boolean mayServe(long now) {
         return !pause.isOver(now) && (!isGuarded() || isValid(now));
     }
 
-    /** The replicas whose agents are asked for endorsements; those that joined later are not among them. */
+    /**
+     * Returns the replicas whose agents are asked for peer leases. Replicas that have joined since the last grant are
+     * not included.
+     */
     public List<NodeId> askedReplicas() {
         return endorsements.replicas();
     }
@@ -230,29 +251,32 @@ public final class LeaseKeeper {
         holdUntil(grant.sentNanos() + timing.leaseNanos());
     }
 
-    private void seen(LeaseEvent.NodeSeen seen, long now) {
-        if (!seen.runId().equals(runId)) {
+    private void seen(LeaseEvent.NodeSeen probe, long now) {
+        if (!probe.runId().equals(runId)) {
             if (!runId.isEmpty()) {
                 restarts.seen(now);
             }
-            begin(seen, now);
+            begin(probe, now);
         }
-        if (!seen.empty()) {
+        if (!probe.empty()) {
             restarts.holdsAsMuch();
         }
-        orderIsOpen &= !seen.fenced();
-        node = seen.id();
-        primary = seen.primary();
+        orderIsOpen &= !probe.fenced();
+        node = probe.id();
+        primary = probe.primary();
         if (!primary) {
             endGrace(now);
             pause.lapse();
         }
-        if (lifted.seen(seen.fenced(), fencedByOrder || fencing.isConfirmed(), now)) {
+        if (lifted.seen(probe.fenced(), fencedByOrder || fencing.isConfirmed(), now)) {
             fenceLifted();
         }
     }
 
-    /** Either way the keeper must not go on relying on it, or it would never fence this process again. */
+    /**
+     * Restores or forgets a fence that was lifted outside Slotkeeper. If the keeper kept relying on that fence, it
+     * would never fence this process again.
+     */
     private void fenceLifted() {
         if (primary && guards) {
             effects.add(new LeaseEffect.Refence());
@@ -261,13 +285,16 @@ public final class LeaseKeeper {
         }
     }
 
-    /** Another process: it inherits no right, and no fence. A fence that it has already is of somebody else. */
-    private void begin(LeaseEvent.NodeSeen seen, long now) {
+    /**
+     * Starts tracking a new server process, which inherits neither the lease nor the fence. If the process is already
+     * fenced, the fence is not the keeper's own.
+     */
+    private void begin(LeaseEvent.NodeSeen probe, long now) {
         if (fencedByPause) {
             pause.fenceLost();
         }
-        runId = seen.runId();
-        fencedByOrder = seen.fenced();
+        runId = probe.runId();
+        fencedByOrder = probe.fenced();
         fenceEpoch = 0;
         fencedByPause = false;
         gone();
@@ -285,24 +312,24 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Only the newest order counts. The leader takes the right for over a lease after that one was answered, whatever of
-     * the earlier ones the network still brings.
+     * Starts the lease that a promote command grants. Only the newest command counts. The leader considers this lease
+     * expired one lease after that command was answered, even if the network still delivers earlier commands.
      */
-    private void promoted(LeaseEvent.Promoted promoted, long now) {
-        Guard guard = promoted.guard();
+    private void promoted(LeaseEvent.Promoted promote, long now) {
+        Guard guard = promote.guard();
         boolean overtaken = promotion
                 .filter(last -> last.term() == guard.term() && last.notAfterNanos() - guard.notAfterNanos() >= 0)
                 .isPresent();
-        if (promoted.runId().equals(runId) && !overtaken) {
+        if (promote.runId().equals(runId) && !overtaken) {
             promotion = Optional.of(guard);
-            timing = promoted.timing();
+            timing = promote.timing();
             guards = true;
             restarts.decided();
             alone = false;
             endorsements.replicas(List.of());
-            holdUntil(promoted.readNanos() + timing.leaseNanos());
+            holdUntil(promote.readNanos() + timing.leaseNanos());
             if (!primary && !fencedByOrder && !pause.isOn() && isValid(now)) {
-                // A former primary that has just come back: its fence goes before the takeover, not after it.
+                // This is a former primary that has just come back. Lift its fence before the takeover, not after it.
                 unfence();
             }
         }
@@ -353,7 +380,10 @@ public final class LeaseKeeper {
         }
     }
 
-    /** A replica may have been promoted meanwhile: from now on only the leader may let the node serve. */
+    /**
+     * Fences a node whose write pause has expired. A replica may have been promoted in the meantime, so only the leader
+     * may let the node serve again.
+     */
     private void pauseRunsOut(long now) {
         if (!fencing.isConfirmed() && !fencedByOrder) {
             fence(now);
@@ -369,7 +399,7 @@ public final class LeaseKeeper {
         lateness.forget();
     }
 
-    /** For a node that takes no writes anyway. */
+    /** Ends the extended {@code CLIENT PAUSE} of a node that rejects writes anyway. */
     private void endGrace(long now) {
         if (pause.hasGrace(now)) {
             effects.add(new LeaseEffect.Unpause());
@@ -409,7 +439,7 @@ public final class LeaseKeeper {
         }
     }
 
-    /** How long the node may take to confirm its fence. */
+    /** Returns how long the node may take to confirm its fence, in nanoseconds. */
     private long fencePatience() {
         boolean justStarted = restarts.isAfter(fencing.sinceNanos() - CALM_FENCE_NANOS / 2);
         return lateness.isLate() || justStarted ? CALM_FENCE_NANOS : timing.fenceWithinNanos() / 2;
@@ -424,10 +454,10 @@ public final class LeaseKeeper {
         wakeExactlyAt(now + timing.fenceWithinNanos() / 2);
     }
 
-    private void examined(LeaseEvent.Examined examined, long now) {
-        if (examined.runId().equals(runId)
+    private void examined(LeaseEvent.Examined measurement, long now) {
+        if (measurement.runId().equals(runId)
                 && fencing.isOpen()
-                && fencing.examined(examined.waitedNanos(), fencePatience(), standstill.nanos(), now)) {
+                && fencing.examined(measurement.waitedNanos(), fencePatience(), standstill.nanos(), now)) {
             effects.add(new LeaseEffect.Kill(runId, pause.isOn() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
         }
     }

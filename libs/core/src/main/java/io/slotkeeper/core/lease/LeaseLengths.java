@@ -12,21 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How long the leases of each shard are. Where they are renewed late, or the agent gets little CPU time, they get longer, and the leader waits longer for a host that is
- * silent.
+ * Determines the lease length of each shard. A lease gets longer if its renewals are late or the primary's agent gets
+ * little CPU time. The leader then also waits longer before it replaces a silent primary.
  *
  * <pre>
- * wanted               granted            the log
- * longer than the log  that of the log    LEASE_LONGER is proposed at once, and counts from then on
- * shorter              the wanted one     LEASE_SHORTER is proposed when the primary's agent has said for as long as a longer one can
- *                                         outlast that, that it counts with the shorter one
+ * desired lease           granted lease     change in the Raft log
+ * longer than the log's   the log's length  LEASE_LONGER is proposed at once, and applies when committed
+ * shorter than the log's  the desired one   LEASE_SHORTER is proposed when the primary's agent has reported the
+ *                                           shorter length for so long that all longer leases have expired
  * </pre>
  *
- * So a later leader, which knows the log only, never waits too short for a lease of an earlier one; nor does a replica's agent that has
- * restarted, for a promise that it has forgotten.
+ * <p>The Raft log therefore always has an upper bound for the leases in use. A later leader, which knows only the log,
+ * never stops waiting too early for an earlier leader's lease. Nor does a replica's restarted agent stop waiting too
+ * early for a peer lease that it has forgotten.
  */
 final class LeaseLengths {
-    /** Processor time that an agent must get within one lease: a full collection of its heap, and what is compiled meanwhile. */
+    /**
+     * The CPU time that an agent must get within one lease: enough for a full garbage collection and concurrent JIT
+     * compilation.
+     */
     private static final long CPU_MILLIS_PER_LEASE = 200;
 
     private final LoopContext context;
@@ -34,19 +38,22 @@ final class LeaseLengths {
     private final Map<String, Renewals> renewals = new HashMap<>();
     private final Map<String, Long> longUntilNanos = new HashMap<>();
     private final Map<String, Given> given = new HashMap<>();
-    /** Shorter leases that were proposed: until something newer is in the log, no longer one may be granted. */
+    /**
+     * The shorter lengths that were proposed, by shard ID. No longer lease may be granted until a newer length is
+     * committed.
+     */
     private final Map<String, Long> shortening = new HashMap<>();
 
     private record Given(AgentSession session, LeaseTiming length) {}
 
-    /** A leadership begins: what former leaders have granted is unknown. */
+    /** Creates the state for a new leadership, which does not know what earlier leaders have granted. */
     LeaseLengths(LoopContext context) {
         this.context = context;
         this.elected = context.now();
         context.state().map().shards().forEach(shard -> mayBeLong(shard.id()));
     }
 
-    /** The longest that any primary may have by the log. */
+    /** Returns the longest lease that the Raft log allows for any shard. */
     LeaseTiming longest() {
         return context.options()
                 .leases()
@@ -56,7 +63,10 @@ final class LeaseLengths {
                         .orElse(0));
     }
 
-    /** The lease for a heartbeat that is about to be acknowledged; the same when that is done once more, since nothing new was heard. */
+    /**
+     * Returns the lease for a heartbeat that is about to be acknowledged. A repeated call for the same heartbeat
+     * returns the same lease, because there is no new information.
+     */
     LeaseTiming of(Shard shard, AgentSession session) {
         Given last = given.get(shard.id());
         if (last == null || !last.session.equals(session) || isTooShort(shard)) {
@@ -66,7 +76,10 @@ final class LeaseLengths {
         return last.length;
     }
 
-    /** Whether the last lease is shorter than the processor limit of the primary's agent calls for: the next heartbeat may come too late. */
+    /**
+     * Returns whether the last lease is shorter than the CPU limit of the primary's agent requires. The next heartbeat
+     * may then come too late.
+     */
     boolean isTooShort(Shard shard) {
         Given last = given.get(shard.id());
         return last != null
@@ -94,11 +107,11 @@ final class LeaseLengths {
                     shard,
                     wanted,
                     "LEASE_LONGER",
-                    limited ? "go to an agent that gets little CPU time" : "were renewed late");
+                    limited ? "the primary's agent gets little CPU time" : "renewals were late");
         } else if (wanted.leaseMillis() < logged.leaseMillis()
                 && context.now().nanos() - longUntilNanos.get(shard.id()) >= 0) {
             shortening.put(shard.id(), wanted.leaseMillis());
-            change(shard, wanted, "LEASE_SHORTER", "have been renewed in time for a while");
+            change(shard, wanted, "LEASE_SHORTER", "renewals have been on time for a while");
         }
         return length;
     }
@@ -111,7 +124,7 @@ final class LeaseLengths {
         return usual.atLeast(Math.max(course.wantedMillis(), neededMillis(shard)));
     }
 
-    /** What the processor limit of the primary's agent calls for, before any renewal is late. */
+    /** Returns the lease length that the CPU limit of the primary's agent requires, even before any renewal is late. */
     private long neededMillis(Shard shard) {
         return context.news().noteOf(shard.primary()).map(this::neededMillis).orElse(0L);
     }
@@ -129,21 +142,22 @@ final class LeaseLengths {
                 : context.options().leases().atLeast(shorter);
     }
 
-    /** The log has it now, or has refused it; what was proposed before it and has not come will not come any more. */
+    /**
+     * Clears the pending shortening when a lease change is applied or rejected. An earlier proposal that has not been
+     * applied by then never will be.
+     */
     void applied(LeaseChanged changed) {
         shortening.remove(changed.shard());
     }
 
-    /** A lease, or an endorsement, as long as the log allows may be in use. */
+    /** Records that a lease or peer lease of the longest allowed length may be in use. */
     private void mayBeLong(String shard) {
         longUntilNanos.put(shard, context.now().nanos() + context.leaseOf(shard).harmlessAfterNanos());
     }
 
     private void change(Shard shard, LeaseTiming wanted, String code, String why) {
         boolean usual = wanted.leaseMillis() == context.options().leases().leaseMillis();
-        String text = "Leases of shard " + shard.id() + " " + why + ": they last " + wanted.leaseMillis()
-                + " ms from now on, and a host of its primary that falls silent is replaced after "
-                + wanted.harmlessAfterNanos() / 1_000_000 + " ms.";
+        String text = "The lease of shard " + shard.id() + " is now " + wanted.leaseMillis() + " ms, because " + why + ". A primary whose host becomes unreachable is replaced after " + wanted.harmlessAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),

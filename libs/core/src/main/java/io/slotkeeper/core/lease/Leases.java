@@ -35,23 +35,35 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Grants leases to the primaries of the map, and knows when an old one is over.
+ * Grants leases to the primaries in the slot map, and determines when an old lease has expired.
  *
  * <pre>
- * tick       no round is under way: begin one for all heartbeats that are here, and have the leadership confirmed
- * confirmed  acknowledge them, to the primary of every shard that keeps it, and is not about to lose it
- *            one that lacks data, and whose agent guards nothing yet, gets a lease that is over
- * doubted    acknowledge none
+ * event        action
+ * tick         if no round is in progress, begin one for all heartbeats that have arrived, and ask a quorum
+ *              to confirm the leadership
+ * confirmed    grant a lease to each primary that is not being replaced or about to be replaced;
+ *              send an expired lease to a primary that has lost data, so that its agent fences it
+ * unconfirmed  grant nothing
  * </pre>
  *
- * Only a cluster that Slotkeeper is in charge of gets leases, and only when it is formed: nobody replaces a primary before, and a node that
- * is still being set up would be fenced, or killed, because the machine is busy. A primary whose switchover is open gets none: its writes are paused, and a
- * process that restarted meanwhile would know nothing of the pause. The order matters: heartbeats, then confirmation, then lease ({@code docs/safety.md}, steps 1 and 4).
+ * <p>The order is essential for safety: first the heartbeat, then the confirmation, then the lease
+ * ({@code docs/safety.md}, steps 1 and 4).
+ *
+ * <p>Leases are granted only if Slotkeeper manages the cluster, and only after the shard is formed. No primary is
+ * replaced before that, and a node that is still being set up could be fenced or killed only because its machine is
+ * busy. A primary gets no lease during a switchover: its writes are paused, and a process that restarts in that time
+ * would not be paused.
  */
 public final class Leases {
-    /** Never answers. An agent would ask a real replica where it was before, and with no endorser at all it needs no lease. */
+    /**
+     * A peer that never answers. An empty peer list would not work, because a primary without peers needs no lease. A
+     * real replica would not work either, because the agent would try that replica's last known address.
+     */
     private static final Endorser NOBODY = new Endorser(new NodeId("0".repeat(40)), "", 0);
-    /** A leader that hears no heartbeat has to find out whether it still leads. */
+    /**
+     * The maximum time between two rounds. A leader must find out whether it still leads even if it receives no
+     * heartbeats.
+     */
     private static final long LONGEST_REST_MILLIS = ReportRhythm.LONGEST_MILLIS + 50;
 
     private final LoopContext context;
@@ -61,7 +73,7 @@ public final class Leases {
     private final FenceHistory fences;
     private long confirmedNanos;
     private long beganNanos;
-    private boolean confirmed;
+    private boolean everConfirmed;
 
     public Leases(LoopContext context) {
         this.context = context;
@@ -79,7 +91,10 @@ public final class Leases {
         }
     }
 
-    /** A tick while nothing happens: agents report less often than the ticks come, and a round without a heartbeat would grant nothing. */
+    /**
+     * Handles a tick of an idle leader. Idle agents send heartbeats less often than ticks occur, and a round without a
+     * new heartbeat would grant nothing.
+     */
     public void tickWhenQuiet() {
         if (context.now().millisSince(beganNanos) >= LONGEST_REST_MILLIS || isHeartbeatWaiting()) {
             tick();
@@ -102,7 +117,7 @@ public final class Leases {
         if (heard.isEmpty()) {
             return;
         }
-        confirmed = true;
+        everConfirmed = true;
         confirmedNanos = beganNanos;
         Map<String, AgentSession> byAgent = heard.stream()
                 .collect(Collectors.toMap(s -> s.report().identity().name(), Function.identity()));
@@ -120,7 +135,9 @@ public final class Leases {
         }
     }
 
-    /** An agent has reported its CPU limit, and perhaps a fence that has ended. */
+    /**
+     * Processes the lease section of a heartbeat, which has the agent's CPU limit and possibly a fence that has ended.
+     */
     public void heard(AgentNote note, boolean changed) {
         fences.onNote(note);
         if (changed && note.leaseMillis() < lengths.neededMillis(note)) {
@@ -141,7 +158,10 @@ public final class Leases {
         grants.doubted(round);
     }
 
-    /** A node that is being handed back has a lease until its agent guards it no more. */
+    /**
+     * Returns whether the shard's primary may get a lease. While the cluster is being released, a primary keeps getting
+     * leases until its agent stops enforcing them.
+     */
     private boolean mayGrant(Shard shard, AgentSession session) {
         boolean guarded = context.custody().charge() == Charge.HANDING_BACK
                 && session.report().guarding().guards();
@@ -153,7 +173,10 @@ public final class Leases {
                 && !context.isProposing(ProposalSubject.shard(shard.id()));
     }
 
-    /** A replica that holds the data is about to take over: until then nobody must write to the empty one. */
+    /**
+     * Returns whether the primary has, or may have, restarted without its data. A replica that has the data is then
+     * about to take over, and until then no client must write to the primary.
+     */
     private boolean hasLostItsData(Shard shard, AgentSession session) {
         return session.report().view().filter(NodeView::syncHeld).isPresent()
                 && (isDataUnknown(shard, session)
@@ -161,7 +184,11 @@ public final class Leases {
                                 .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY));
     }
 
-    /** Its agent, which has told of the process before, is about to say how old the data of this one is; or a replica's, perhaps yet unheard, of that one's. */
+    /**
+     * Returns whether a data report that is needed to verify a restarted primary is still expected. The report may come
+     * from the primary's agent, which has reported on the previous process, or from a replica's agent that may not have
+     * sent a heartbeat yet.
+     */
     private boolean isDataUnknown(Shard shard, AgentSession session) {
         return session.report().view().filter(NodeView::isUnproven).isPresent()
                 && (context.news().isDataAwaited(session) || isAwaited(context.view(shard)))
@@ -185,7 +212,8 @@ public final class Leases {
         if (!session.report().guarding().guards()
                 && lengths.isTooShort(shard)
                 && context.isProposing(ProposalSubject.lease(shard.id()))) {
-            // A first lease that is too short would end in a fence; the longer one is about to be in the log.
+            // A first lease that is too short would end in a fence. Wait for the longer lease, which is about to be
+            // committed.
             return;
         }
         grants.granted(session, length);
@@ -201,9 +229,10 @@ public final class Leases {
     }
 
     /**
-     * No election may be possible yet. An agent that has started with its node guards nothing before its first lease, and one that has had a lease
-     * since is endorsed by the replicas' agents. So it gets one that is over, with nobody to ask: it fences the node, and lifts that with the first
-     * real one.
+     * Fences a primary that has lost its data, even if no election is possible yet. Sending no lease would not be
+     * enough: an agent that started together with its node enforces nothing before its first lease, and any other agent
+     * could get peer leases. The agent therefore gets an expired lease with no reachable peer. It fences the node, and
+     * lifts the fence with the first valid lease.
      */
     private void withhold(Shard shard, AgentSession session) {
         session.report()
@@ -228,12 +257,12 @@ public final class Leases {
         return new Endorser(id, guarding.host(), guarding.port());
     }
 
-    /** Whether a promotion may be ordered from a node's agent: see {@link LeaseGrants#knows}. */
+    /** Returns whether a Promote may be sent to the node's agent; see {@link LeaseGrants#knows}. */
     public boolean mayOrder(Node candidate) {
         return context.sessionOf(candidate).filter(grants::knows).isPresent();
     }
 
-    /** The former primary refuses writes for certain, as far as that hangs on its lease. */
+    /** Returns whether the old primary's lease from the leader has certainly expired. */
     public boolean isOver(Node former) {
         return grants.isOver(former.agent(), context.now());
     }
@@ -242,12 +271,15 @@ public final class Leases {
         return grants.remainingMillis(former.agent(), context.now());
     }
 
-    /** A majority confirmed the leadership within the last lease. */
+    /** Returns whether a quorum has confirmed the leadership within the last lease. */
     public boolean isLeadershipFresh() {
-        return confirmed && context.now().millisSince(confirmedNanos) <= timing.leaseMillis();
+        return everConfirmed && context.now().millisSince(confirmedNanos) <= timing.leaseMillis();
     }
 
-    /** A promoted primary serves without a lease at first: it may do so for as long as with one. */
+    /**
+     * Processes lease changes and activations. A newly promoted primary serves without a grant at first, for as long as
+     * a lease would last.
+     */
     public void applied(SlotMapRecord record) {
         if (record instanceof LeaseChanged changed) {
             lengths.applied(changed);
@@ -262,8 +294,9 @@ public final class Leases {
     }
 
     /**
-     * Tells a new primary at once which agents can endorse it. Its first lease needs another confirmation by the quorum, and if that is lost just now,
-     * the primary would have no agent to ask and would fence itself. The grant has expired already, so it needs no confirmation.
+     * Sends a new primary the addresses of its peers at once. Its first lease needs another confirmation by the quorum.
+     * If the quorum were lost just now, the primary would have no peer to ask and would fence itself. The grant that
+     * carries the addresses has already expired, so it needs no confirmation.
      */
     private void sendEndorsers(Shard shard) {
         LeaseTiming length = context.leaseOf(shard.id());

@@ -1,11 +1,15 @@
 package io.slotkeeper.core.lease;
 
 /**
- * Notices that somebody else has lifted a fence that the keeper relies on, as by {@code CONFIG SET}. The node must have been seen with it: a view
- * without one may be older than the fence. Reads no clock.
+ * Detects that a fence on which the keeper relies was lifted outside Slotkeeper, for example with {@code CONFIG SET}.
+ * The node must have been seen fenced first, because a probe that shows no fence may be older than the fence. This
+ * class reads no clock.
  */
 final class LiftedFence {
-    /** Each attempt to set the fence brings a view, also one that the node refuses. */
+    /**
+     * The minimum interval between attempts to restore the fence. Each attempt causes another probe, even if the node
+     * rejects it.
+     */
     private static final long AGAIN_NANOS = 500_000_000;
 
     private boolean wasFenced;
@@ -13,9 +17,9 @@ final class LiftedFence {
     private long dueNanos;
 
     /**
-     * Takes a view of the node, and says whether something is to be done about its fence now.
+     * Processes a probe of the node, and returns whether the keeper must act on a lifted fence now.
      *
-     * @param reliedOn the keeper takes the node for fenced
+     * @param reliedOn whether the keeper considers the node fenced
      */
     boolean seen(boolean fenced, boolean reliedOn, long now) {
         lifted = reliedOn && !fenced && (wasFenced || lifted);

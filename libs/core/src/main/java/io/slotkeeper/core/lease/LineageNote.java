@@ -3,14 +3,17 @@ package io.slotkeeper.core.lease;
 import io.slotkeeper.core.protocol.Lineage;
 import java.util.List;
 
-/** How a {@link Lineage} stands in the data: as the code of a function library that does nothing. */
+/**
+ * The history marker, which stores a {@link Lineage} inside the node's data. The marker is the code of a function
+ * library that has no side effects.
+ */
 public final class LineageNote {
-    /** The function library with the note. */
+    /** The name of the function library that holds the marker. */
     public static final String LIBRARY = "slotkeeper";
 
     private LineageNote() {}
 
-    /** The words of the command that notes it. */
+    /** Returns the Redis command that writes the marker, as a list of arguments. */
     public static List<String> command(Lineage lineage) {
         String code = "#!lua name=" + LIBRARY + "\n"
                 + "-- Slotkeeper notes here how new this data is, so that old data never replaces newer.\n"
@@ -18,7 +21,7 @@ public final class LineageNote {
         return List.of("FUNCTION", "LOAD", "REPLACE", code);
     }
 
-    /** How far that command moves the replication offset. */
+    /** Returns the number of bytes by which that command advances the replication offset. */
     public static long bytes(Lineage lineage) {
         List<String> words = command(lineage);
         long bytes = ("*" + words.size() + "\r\n").length();

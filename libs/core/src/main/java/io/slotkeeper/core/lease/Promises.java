@@ -11,17 +11,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A replica agent's side of endorsements: what it has promised, and what it must therefore refuse. No clock and no I/O.
- * Belongs to one agent.
+ * The replica's side of peer leases. An agent that grants its primary a peer lease must refuse to promote its own node
+ * until that lease has expired. This class reads no clock and does no I/O. An instance belongs to one agent.
  *
- * <pre>
- * asked to endorse   promises, unless its node follows another primary or none, holds data of a later election than
- *                    the asking one's, may hold writes that the file of a restarted one lacks, or it was ordered to promote lately
- * asked to promote   objects while a promise to another process than the order's harmless one lasts, and in the beginning,
- *                    when it may have forgotten a promise; from the order on it endorses nobody for as long
- * </pre>
+ * <p>The agent grants a peer lease unless one of the following is true:
  *
- * A promise outlasts the lease that it gives by fence-within: a node that hangs just then is killed only after the lease.
+ * <ul>
+ *   <li>its node replicates from another primary, or from none;
+ *   <li>its node has data from a later election than the requesting primary;
+ *   <li>its node may have writes that the file of a restarted primary lacks;
+ *   <li>it has recently received a promote command.
+ * </ul>
+ *
+ * <p>The agent refuses a promote command while it has granted a peer lease to any process other than the one that the
+ * command declares harmless. It also refuses right after its own start, because it may have forgotten a peer lease.
+ * After a promote command, it grants no peer lease for the same length of time.
+ *
+ * <p>The refusal lasts fence-within longer than the peer lease itself, because a primary that hangs when its lease
+ * expires is killed only after that.
  */
 public final class Promises {
     private final Map<String, Long> untilByRun = new HashMap<>();
@@ -30,7 +37,7 @@ public final class Promises {
     private boolean refuses;
 
     /**
-     * Nothing is promised.
+     * Creates the state of an agent that has granted no peer lease.
      *
      * @param startedNanos when the agent started, on its own clock
      */
@@ -39,10 +46,10 @@ public final class Promises {
     }
 
     /**
-     * Answers a question.
+     * Grants or refuses a request for a peer lease.
      *
-     * @param view what the node last said
-     * @param data what is known of its data
+     * @param view the node's last reported state
+     * @param data what the agent knows about the node's data
      */
     public EndorseReply answer(EndorseRequest request, Optional<NodeView> view, DataMemory data, long now) {
         String obstacle = obstacle(request, view, data, now);
@@ -56,33 +63,36 @@ public final class Promises {
     private String obstacle(EndorseRequest request, Optional<NodeView> view, DataMemory data, long now) {
         if (request.election().filter(theirs -> theirs < data.notedElection()).isPresent()
                 && view.filter(NodeView::linkUp).isEmpty()) {
-            return "the node holds data of a later primary";
+            return "the node has data from a later primary";
         }
         if (request.restart().filter(data::mayHoldMoreThan).isPresent()) {
-            return "the node may hold writes that the primary has lost by its restart";
+            return "the node may have writes that the primary lost in its restart";
         }
         if (refuses && now - refusesUntilNanos < 0) {
-            return "the leader has ordered a promotion";
+            return "the leader has requested a promotion of the node";
         }
         Optional<NodeId> followed = view.filter(v -> v.id().equals(request.node()))
                 .filter(v -> v.role() == NodeRole.REPLICA)
                 .flatMap(NodeView::primary);
-        return followed.equals(Optional.of(request.primary())) ? "" : "the node does not follow that primary";
+        return followed.equals(Optional.of(request.primary())) ? "" : "the node is not a replica of that primary";
     }
 
-    /** Why an order to promote must be refused for now, if so. Whatever the answer, the next endorsement is refused. */
+    /**
+     * Returns why a promote command must be refused for now, if so. In either case, the agent stops granting peer
+     * leases for one lease.
+     */
     public Optional<String> objection(Order.Promote order, long now) {
         long lasts = order.timing().harmlessAfterNanos();
         refuses = true;
         refusesUntilNanos = now + lasts;
         if (order.minOffset() <= 0 && now - startedNanos < lasts) {
-            return Optional.of("the agent has just started and may have forgotten a promise; repeat the order in "
+            return Optional.of("the agent has just started and may have granted a peer lease before its restart; retry in "
                     + (lasts - (now - startedNanos)) / 1_000_000 + " ms");
         }
         return untilByRun.entrySet().stream()
                 .filter(promise -> !promise.getKey().equals(order.harmlessRun()))
                 .filter(promise -> now - promise.getValue() < 0)
-                .map(promise -> "the agent has promised the primary's agent to refuse promotions; repeat the order in "
+                .map(promise -> "the agent has granted the primary a peer lease that is still valid; retry in "
                         + (promise.getValue() - now) / 1_000_000 + " ms")
                 .findFirst();
     }

@@ -5,25 +5,32 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.detect.ReportRhythm;
 
 /**
- * How long the leases of one primary should be, by how late they were renewed. Soft state of one leader, on its own clock; no I/O.
+ * Computes the desired lease length of one primary from the delay of its renewals. This is in-memory state of one
+ * leadership, with times on the leader's clock. The class does no I/O.
  *
  * <pre>
- * a renewal comes after          the wanted lease
- * more than half of the lease    doubles, up to {@link #MOST} times the one of the settings
- * more than a quarter            stays
- * less, for STEADY_MILLIS        halves, down to the one of the settings
+ * time between two renewals           desired lease
+ * more than half of the lease         doubles, up to {@link #MOST} times the configured lease
+ * more than a quarter of the lease    stays the same
+ * less than that for STEADY_MILLIS    halves, down to the configured lease
  * </pre>
  *
- * A renewal takes as long as it takes the leader to hear the next heartbeat and to acknowledge it, whoever had no time: the agent, the leader,
- * or those who confirm the leadership. A network that was cut is another matter, and no reason to wait longer for the next one: the agent has sent
- * heartbeats meanwhile, and the leader was there to hear them. Nor is the leader's own lateness in its first seconds, in which everybody is busy with the
- * loss of its predecessor: that passes before a longer lease could help.
+ * <p>The time of a renewal runs until the leader has received and acknowledged the next heartbeat. It does not matter
+ * which process was slow: the agent, the leader, or the coordinators that confirm the leadership. Two kinds of delay do
+ * not count:
+ *
+ * <ul>
+ *   <li>A network partition, in which the agent sent heartbeats and the leader was ready to receive them. It is no
+ *       reason to wait longer in the next partition.
+ *   <li>The leader's own delay in its first seconds, while all processes are busy with the loss of the previous leader.
+ *       That delay ends before a longer lease could help.
+ * </ul>
  */
 public final class Renewals {
-    /** The longest lease, as a multiple of the one of the settings. */
+    /** The maximum lease, as a multiple of the configured lease. */
     public static final int MOST = 8;
 
-    /** How long all must come in time before the lease gets shorter. */
+    /** How long all renewals must be early before the lease is halved. */
     static final long STEADY_MILLIS = 120_000;
 
     private static final long NEW_LEADER_MILLIS = 3000;
@@ -39,10 +46,10 @@ public final class Renewals {
     private long steadyNanos;
 
     /**
-     * Nothing was renewed yet.
+     * Creates the state for a primary whose lease this leader has not renewed yet.
      *
-     * @param usualMillis the lease of the settings
-     * @param presentMillis the present one
+     * @param usualMillis the configured lease
+     * @param presentMillis the current lease
      * @param elected when this leadership began
      */
     public Renewals(long usualMillis, long presentMillis, Moment elected, Moment now) {
@@ -53,9 +60,9 @@ public final class Renewals {
     }
 
     /**
-     * A heartbeat is about to be acknowledged.
+     * Records a heartbeat that is about to be acknowledged.
      *
-     * @param lagMillis for how long the leader itself was not run lately
+     * @param lagMillis the recent delay of the leader's own event loop
      */
     public void renewed(AgentSession session, long lagMillis, Moment now) {
         String speaker = session.report().identity().instance();
@@ -72,7 +79,10 @@ public final class Renewals {
         return (session.heardNanos() - heardNanos) / 1_000_000;
     }
 
-    /** Most of the heartbeats that were due were sent and not heard. */
+    /**
+     * Returns whether the delay was a network partition: most of the heartbeats that were due were sent, but did not
+     * arrive.
+     */
     private boolean wasCutOff(AgentSession session, long lagMillis) {
         long silentMillis = silentMillis(session);
         long unheardMillis = (session.report().sequence() - sequence - 1) * ReportRhythm.LONGEST_MILLIS;
@@ -91,7 +101,7 @@ public final class Renewals {
         }
     }
 
-    /** The wanted lease in milliseconds. */
+    /** Returns the desired lease in milliseconds. */
     public long wantedMillis() {
         return wantedMillis;
     }

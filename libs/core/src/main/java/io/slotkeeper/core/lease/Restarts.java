@@ -2,26 +2,29 @@ package io.slotkeeper.core.lease;
 
 import java.util.OptionalLong;
 
-/** When the node's process was last replaced by another, and whether only a leader can tell that its data still counts. */
+/** Tracks when the node last restarted, and whether it may have lost data, so that only a leader can let it serve. */
 final class Restarts {
     private OptionalLong lastNanos = OptionalLong.empty();
     private boolean mayLackData;
-    /** So did the process before: to hold as much as that one says nothing. */
+    /**
+     * Whether the previous process may also have lacked data. In that case, having as much data as that process proves
+     * nothing.
+     */
     private boolean lackedBefore;
 
-    /** Another process answers. */
+    /** Records that a new process has answered. */
     void seen(long now) {
         lastNanos = OptionalLong.of(now);
         lackedBefore = mayLackData;
         mayLackData = true;
     }
 
-    /** The process has keys, and all that the one before it had. */
+    /** Records that the process has keys, and all data that the previous process had. */
     void holdsAsMuch() {
         mayLackData = mayLackData && lackedBefore;
     }
 
-    /** A leader lets the process serve. */
+    /** Records that a leader has allowed the process to serve. */
     void decided() {
         mayLackData = false;
     }
@@ -30,7 +33,7 @@ final class Restarts {
         return mayLackData;
     }
 
-    /** Whether the last one was seen later than that. */
+    /** Returns whether the last restart was detected after the given time. */
     boolean isAfter(long nanos) {
         return lastNanos.isPresent() && lastNanos.getAsLong() - nanos > 0;
     }

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.lease;
 
 /**
- * For how long something was not run although it wished to be. A wake-up that comes late does not tell when the standstill began, so all
- * the time since the last run counts. Reads no clock.
+ * Adds up the time for which a process was stalled: it had a wake-up due, but did not run. A late wake-up does not show
+ * when the stall began, so the whole time since the previous run counts. This class reads no clock.
  */
 final class Standstill {
-    /** Timers are never quite exact. */
+    /** The timer inaccuracy that does not count as a stall. */
     private static final long TOLERATED_NANOS = 50_000_000;
 
     private boolean waits;
@@ -13,13 +13,13 @@ final class Standstill {
     private long lastNanos;
     private long nanos;
 
-    /** It wishes to be run at that moment; replaces an earlier wish. */
+    /** Records the time of the next expected wake-up, replacing any earlier one. */
     void expects(long atNanos) {
         waits = true;
         dueNanos = atNanos;
     }
 
-    /** It is run. */
+    /** Records that the process is running now. */
     void runs(long now) {
         if (waits && now - dueNanos >= 0) {
             nanos += now - dueNanos > TOLERATED_NANOS ? now - lastNanos : 0;
@@ -28,7 +28,7 @@ final class Standstill {
         lastNanos = now;
     }
 
-    /** All of it so far. */
+    /** Returns the total stall time so far. */
     long nanos() {
         return nanos;
     }

@@ -15,23 +15,28 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Decides how many replicas the writes of a shard need, for {@code write-safety strict}. The reconciler then tells
- * the nodes.
+ * Decides how many replicas a shard's writes require ({@code min-replicas-to-write}) under {@code write-safety strict}.
+ * The reconciler then configures the nodes. A replica is "in sync" here if the primary counts it as within
+ * {@code min-replicas-max-lag}.
  *
  * <pre>
- * policy   decided     the primary                                            decision
- * strict   none yet    has a replica in time                                  1   WRITES_NEED_A_REPLICA
- * strict   0           has a replica in time, for STEADY_MILLIS on end        1   WRITES_NEED_A_REPLICA
- * strict   1           has none, or all its replicas are known to be down     0   WRITES_NEED_NO_REPLICA
- * lease    1           of no matter                                           0   WRITES_NEED_NO_REPLICA
- * lease    0           of no matter, and no node of the shard says 1          none: the nodes keep what they are set to
+ * policy  current  condition                                                new value  reason code
+ * strict  unset    a replica is in sync                                     1          WRITES_NEED_A_REPLICA
+ * strict  0        a replica has been in sync for STEADY_MILLIS             1          WRITES_NEED_A_REPLICA
+ * strict  1        no replica is in sync, or all are known to be down       0          WRITES_NEED_NO_REPLICA
+ * lease   1        always                                                   0          WRITES_NEED_NO_REPLICA
+ * lease   0        no node of the shard still requires a replica            unset      WRITES_NEED_NO_REPLICA
  * </pre>
  *
- * Every decision is in the log before a node hears of it: a leader that is cut off can neither loosen nor tighten anything.
- * Only a primary that still talks to the leader is let go on alone, so loosening makes no second primary.
+ * <p>While the value is unset, the nodes keep their own setting. Each decision is committed to the Raft log before any
+ * node receives it, so an isolated leader can neither relax nor tighten the requirement. Only a primary that is still
+ * connected to the leader may continue without a replica, so relaxing the requirement cannot cause a split-brain.
  */
 public final class StrictWrites {
-    /** A replica that comes and goes must not fill the history. */
+    /**
+     * How long a replica must stay in sync before writes require it again, so that a flapping replica does not flood
+     * the history.
+     */
     static final long STEADY_MILLIS = 2000;
 
     private final LoopContext context;
@@ -58,7 +63,7 @@ public final class StrictWrites {
     private void keepStrict(ShardView view, OptionalLong decided) {
         NodeSight primary = view.primary();
         if (!primary.isUpAs(NodeRole.PRIMARY)) {
-            // Whether it is to be replaced is decided elsewhere, and until then nothing is loosened.
+            // The failover logic decides whether to replace this primary. Until then, the requirement is not relaxed.
             inTimeSince.remove(view.shard().id());
             return;
         }
@@ -70,14 +75,14 @@ public final class StrictWrites {
                         view.shard(),
                         0,
                         "WRITES_NEED_NO_REPLICA",
-                        "Primary " + primary.name() + " has no replica in time: its writes need none until it has.");
+                        "Primary " + primary.name() + " has no replica in sync. It accepts writes without a replica until one has caught up.");
             }
         } else if (decided.isEmpty() || (decided.getAsLong() == 0 && isSteady(view.shard()))) {
             decide(
                     view.shard(),
                     1,
                     "WRITES_NEED_A_REPLICA",
-                    "Primary " + primary.name() + " has a replica in time: its writes need one from now on.");
+                    "Primary " + primary.name() + " has a replica in sync. From now on it accepts writes only while a replica is in sync.");
         }
     }
 
@@ -86,7 +91,10 @@ public final class StrictWrites {
         return context.now().millisSince(since) >= STEADY_MILLIS;
     }
 
-    /** The server's own count is slow to notice a process that is gone or stopped; the agents know at once. */
+    /**
+     * Returns whether a replica is in sync. The primary's own count is slow to notice a replica that is down or hung,
+     * so the replicas' agents are consulted too.
+     */
     private static boolean hasReplicaInTime(ShardView view) {
         boolean counted =
                 view.primary().view().filter(v -> v.redundancy().inTime() > 0).isPresent();
@@ -100,14 +108,13 @@ public final class StrictWrites {
                     view.shard(),
                     0,
                     "WRITES_NEED_NO_REPLICA",
-                    "The write safety is lease now: writes of shard "
-                            + view.shard().id() + " need no replica.");
+                    "The write-safety setting is now lease, so writes to shard " + view.shard().id() + " no longer require a replica.");
         } else if (view.nodes().filter(NodeSight::isUp).noneMatch(StrictWrites::needsReplica)) {
             decide(
                     view.shard(),
                     ReplicasRequired.UNMANAGED,
                     "WRITES_NEED_NO_REPLICA",
-                    "No node of shard " + view.shard().id() + " needs a replica for its writes any more.");
+                    "No node of shard " + view.shard().id() + " requires a replica for writes any more.");
         }
     }
 

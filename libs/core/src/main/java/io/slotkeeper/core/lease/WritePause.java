@@ -3,14 +3,14 @@ package io.slotkeeper.core.lease;
 import java.util.OptionalLong;
 
 /**
- * A pause of a node's writes by order, which leaves its process harmless until a moment only. A process that restarts has forgotten it:
- * then it is over at once.
+ * Tracks a write pause that the leader has requested. The pause keeps the process from accepting writes only until its
+ * deadline. A restarted process is no longer paused, so its pause counts as expired at once.
  */
 final class WritePause {
     private boolean on;
     private long untilNanos;
     private long graceNanos;
-    /** The node's last process ended while its writes were paused. */
+    /** Whether the node's previous process exited while its writes were paused. */
     private boolean forgotten;
 
     void begin(long until, long grace) {
@@ -19,18 +19,18 @@ final class WritePause {
         untilNanos = until;
     }
 
-    /** A leader has ended it. */
+    /** Records that a leader has ended the pause. */
     void end() {
         on = false;
         forgotten = false;
     }
 
-    /** It has run out and the node was fenced for it, or the node is no primary any more. */
+    /** Clears the pause because it has expired and the node was fenced, or because the node is no longer a primary. */
     void lapse() {
         on = false;
     }
 
-    /** The fence that stood for it has ended with its process. */
+    /** Records that the fence that replaced the pause has ended with its process. */
     void fenceLost() {
         forgotten = true;
     }
@@ -47,7 +47,7 @@ final class WritePause {
         forgotten = false;
     }
 
-    /** Nobody has ended it, whether it is over or not. */
+    /** Returns whether the pause has not been ended or cleared, even if it has expired. */
     boolean isOn() {
         return on;
     }
@@ -56,12 +56,15 @@ final class WritePause {
         return on && now - untilNanos >= 0;
     }
 
-    /** Whether the server keeps writes waiting well beyond its end. */
+    /**
+     * Returns whether the server's own {@code CLIENT PAUSE} still blocks writes, because it was extended beyond the
+     * deadline.
+     */
     boolean hasGrace(long now) {
         return on && graceNanos > 0 && now - untilNanos < graceNanos;
     }
 
-    /** When it runs out; empty when there is none. */
+    /** Returns when the pause expires; empty if there is no pause. */
     OptionalLong endNanos() {
         return on ? OptionalLong.of(untilNanos) : OptionalLong.empty();
     }

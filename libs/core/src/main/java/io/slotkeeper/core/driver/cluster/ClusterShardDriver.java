@@ -14,7 +14,7 @@ import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Drives a shard of a Redis Cluster. */
+/** The {@link ShardDriver} for Redis Cluster. */
 public final class ClusterShardDriver implements ShardDriver {
     private final LoopContext context;
     private final PromoteOrders promoteOrders;
@@ -25,8 +25,9 @@ public final class ClusterShardDriver implements ShardDriver {
     }
 
     /**
-     * A candidate that has the highest config epoch keeps it when it is promoted, so its claim might be no newer than the old primary's. That
-     * node would then reject writes until the leader repairs the tie. So the candidate takes a higher epoch first, unless another node has.
+     * Makes the candidate take a higher config epoch, unless another node already has. A candidate that has the highest
+     * epoch keeps it when it is promoted, so its claim might be no newer than the old primary's. The old primary would
+     * then reject writes until the leader repairs the tie.
      */
     @Override
     public Optional<Preparation> prepareSwitchover() {
@@ -39,13 +40,16 @@ public final class ClusterShardDriver implements ShardDriver {
                 new Order.BumpEpoch(claim), () -> context.configEpochs().markOutranked(claim)));
     }
 
-    /** The primary would not hear of such a successor, and from Redis 7.2 on nobody would: clients would be sent to a node that is fenced. */
+    /**
+     * Rejects a replica that its primary may have forgotten with {@code CLUSTER FORGET}. The primary would not learn of
+     * the promotion, and since Redis 7.2 no other node would either. Clients would be redirected to a fenced node.
+     */
     @Override
     public Optional<String> switchoverObstacle(ShardView view, NodeSight replica) {
         int known = view.primary().view().map(NodeView::knownNodes).orElse(0);
         boolean unknown = replica.view().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
         return unknown || context.isBanned(replica.node())
-                ? Optional.of("its primary may have forgotten it; they are introduced within a minute")
+                ? Optional.of("its primary may have forgotten it (CLUSTER FORGET); the two nodes meet again within a minute")
                 : Optional.empty();
     }
 
@@ -78,7 +82,10 @@ public final class ClusterShardDriver implements ShardDriver {
         return new Order.Fence();
     }
 
-    /** The candidate's claim would win as soon as the two nodes meet. So the old primary forgets it, and it must yield before it is met again. */
+    /**
+     * Makes the old primary forget the candidate, whose claim would win as soon as the two nodes meet. The candidate
+     * must give up its claim before they meet again.
+     */
     @Override
     public Order isolate(Node candidate) {
         return new Order.Forget(context.state().map().shards().stream()
@@ -103,13 +110,16 @@ public final class ClusterShardDriver implements ShardDriver {
         return primary.clusterOk();
     }
 
-    /** One slot of the shard is proof enough. A repair assigns the others. */
+    /** Accepts ownership of one slot of the shard as proof. A repair assigns any other slots later. */
     @Override
     public boolean isPromoted(Shard shard, NodeView candidate) {
         return candidate.isPrimaryOf(promoteOrders.due(shard));
     }
 
-    /** A replica that has followed the candidate since an earlier time reports the config epoch of the present primary, or a lower one. */
+    /**
+     * Compares config epochs: a replica that has followed the candidate since an earlier time reports the epoch of the
+     * current primary, or a lower one.
+     */
     @Override
     public boolean followsNewerPrimary(ShardView view, NodeSight follower) {
         long heard = follower.view().orElseThrow().configEpoch();

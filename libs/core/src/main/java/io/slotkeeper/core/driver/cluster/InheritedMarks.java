@@ -15,14 +15,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The marks of moves that somebody has begun by hand, for a shard's next primary. They are all that tells of keys at the target, and a
- * promotion can end both: a replica of Redis has none, and the other end drops its own when it forgets the former primary. Valkey even deletes
- * keys of slots that it does not import. So what either end was heard to have marked is passed on.
+ * Computes the IMPORTING and MIGRATING states that a shard's next primary inherits from manual slot migrations.
+ *
+ * <p>These states are the only record that the target holds keys, and a promotion can erase them on both sides. A Redis
+ * replica has no such state, and the other side drops its state when it forgets the old primary. Valkey even deletes
+ * the keys of slots that it is not importing. The new primary therefore receives every state that either side has
+ * reported.
  */
 final class InheritedMarks {
     private InheritedMarks() {}
 
-    /** Without the slots that an operation moves from or to the shard: the log says what holds for those. */
+    /**
+     * Returns the states to inherit. Slots that an operation is migrating from or to the shard are left out, because
+     * the Raft log determines their state.
+     */
     static List<SlotMark> of(LoopContext context, Shard shard) {
         End own = new End(context, shard);
         SlotSet ofOperations = OpenSlots.underMigrationOf(context.state(), shard.id());
@@ -48,7 +54,7 @@ final class InheritedMarks {
                 .intersect(source.shard.slots());
     }
 
-    /** A shard, and what its primary has said last. */
+    /** One side of a migration: a shard and the last reported state of its primary. */
     private record End(Shard shard, Optional<NodeView> view, SlotSet outdatedCopies, SlotSet openedByHand) {
         End(LoopContext context, Shard shard) {
             this(
@@ -58,14 +64,20 @@ final class InheritedMarks {
                     context.openedByHandTo(shard.id()));
         }
 
-        /** A server that starts from an old dump marks the slots of others as imported by itself. */
+        /**
+         * Returns the slots that this side is importing from the source. Ignores a primary with unverified data,
+         * because a server that starts from an old RDB sets other shards' slots to IMPORTING by itself.
+         */
         SlotSet imported(End source) {
             return view.filter(NodeView::isUnproven).isPresent()
                     ? SlotSet.empty()
                     : marked(Direction.IMPORTING, source).minus(outdatedCopies);
         }
 
-        /** A mark may still name a former primary of the other shard. */
+        /**
+         * Returns the slots that are in the given state towards any node of the other shard. The state may still name a
+         * former primary of that shard.
+         */
         SlotSet marked(Direction direction, End other) {
             SlotSet slots = SlotSet.empty();
             for (OpenSlotGroup mark :

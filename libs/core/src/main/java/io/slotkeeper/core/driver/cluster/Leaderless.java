@@ -6,9 +6,12 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.NodeView;
 
 /**
- * Whether a shard's primary was demoted, and nobody serves its slots: gossip let a claim win that was given up already. Nodes that are gone
- * or fenced may still claim them. One that is not heard may serve, having been promoted by hand, unless the winner is known to be another
- * and nobody replicates from it. Pure.
+ * Detects a shard whose primary was demoted while no other node serves its slots. This happens when gossip lets a claim
+ * win that its owner has already given up. Nodes that are down or fenced may still claim the slots.
+ *
+ * <p>A node whose agent is silent may have been promoted manually, so it counts as possibly serving. The exception is
+ * when the primary is known to have lost to another node, and no node replicates from the silent one. All methods are
+ * pure functions.
  */
 final class Leaderless {
     private Leaderless() {}
@@ -18,8 +21,8 @@ final class Leaderless {
     }
 
     /**
-     * Whether the demoted primary follows no node. Redis 7.2 and 8 can get into that state, and refuse a takeover in it. Any other node may lack
-     * its newest writes, so the operator has to decide.
+     * Returns whether the demoted primary is a replica of no node. Redis 7.2 and 8 can get into that state, and reject
+     * a takeover in it. Any other node may lack the newest writes, so the operator must decide.
      */
     static boolean cannotTakeOver(NodeSight node) {
         return node.view().flatMap(NodeView::primary).isEmpty();
@@ -32,7 +35,10 @@ final class Leaderless {
         return !node.isGone() && !(node.agentLost() && hasLostToReplica(view) && !isReplicated(view, node));
     }
 
-    /** A primary that loses its slots follows the winner. */
+    /**
+     * Returns whether the primary lost its slots to a node that is now a replica. A primary that loses its slots
+     * replicates from the winner.
+     */
     private static boolean hasLostToReplica(ShardView view) {
         return view.primary()
                 .view()

@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Builds the command to promote, with what the new primary must know about slots under migration and about the claims of former primaries. */
+/**
+ * Builds the promote command. The command carries what the new primary must know about migrating slots and about the
+ * claims of former primaries.
+ */
 final class PromoteOrders {
     private final LoopContext context;
 
@@ -43,8 +46,10 @@ final class PromoteOrders {
     }
 
     /**
-     * Slots that the log has given to this shard, and that their former owner still claims, change their owner afterwards, in the right
-     * order: a claim that is not above that one's would be refused by all who know it, and the candidate would delete the keys.
+     * Returns the slots that the Raft log has assigned to this shard, but that their previous owner still claims. These
+     * slots change owner after the promotion, in the correct order. If the candidate claimed them without a higher
+     * config epoch, all nodes that know the previous owner would reject the claim, and the candidate would delete the
+     * keys.
      */
     private SlotSet stillClaimed(Shard shard) {
         return context.state()
@@ -57,7 +62,10 @@ final class PromoteOrders {
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** The slots by which the candidate is known to be promoted: none if all are still to come. */
+    /**
+     * Returns the slots whose ownership proves the promotion. Empty if a previous owner still claims all slots of the
+     * shard.
+     */
     SlotSet due(Shard shard) {
         return stillClaimed(shard).containsAll(shard.slots()) ? SlotSet.empty() : shard.slots();
     }
@@ -67,14 +75,17 @@ final class PromoteOrders {
         List<SlotMark> marks = new ArrayList<>(OpenSlots.marksOf(context.state(), shard.id(), candidate.id()));
         marks.removeIf(mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.unmarkedSlots()));
         if (context.news().has(candidate, Capability.VALKEY_CLUSTER)) {
-            // Valkey keeps the copies of these slots only while it imports them.
+            // Valkey keeps the copied keys of these slots only while the slots are IMPORTING.
             OpenSlots.importsOf(context.state(), claimed).forEach(marks::add);
         }
         marks.addAll(InheritedMarks.of(context, shard));
         return marks;
     }
 
-    /** One that is cut off or down comes back with what it claimed last. */
+    /**
+     * Returns the slots that a shard's primary last claimed. A primary that is unreachable or down comes back with that
+     * claim.
+     */
     private SlotSet claimedBy(String owner) {
         return context.state()
                 .map()
@@ -85,7 +96,10 @@ final class PromoteOrders {
                 .orElse(SlotSet.empty());
     }
 
-    /** But for what their primaries say is not theirs: somebody has moved it by other means, perhaps to this shard. */
+    /**
+     * Returns the slots of all other shards, except those that their primaries no longer claim. Such slots were
+     * migrated outside Slotkeeper, possibly to this shard.
+     */
     private SlotSet others(Shard shard) {
         SlotSet others = SlotSet.empty();
         SlotSet untold = context.state()
@@ -105,10 +119,19 @@ final class PromoteOrders {
     }
 
     /**
-     * Of two claims with one epoch, Redis may make a newer one in the moment the nodes are back: newer than the candidate's, too. A primary
-     * that takes slots in takes a newer epoch with them, of which nobody may have heard; nor may anybody know the epoch of one that was gone
-     * when this leader began, or was cut off before it could say that it took a higher one. One that is silent after an election was given up
-     * may have been its candidate, and promoted.
+     * Returns the former primaries with the config epochs of their claims, from which the candidate decides whether to
+     * forget them. An epoch counts as higher than reported, or as unknown, in these cases:
+     *
+     * <ul>
+     *   <li>Another claim has the same epoch. Redis may resolve the collision as soon as both nodes are back, with an
+     *       epoch above the candidate's.
+     *   <li>The old primary was importing slots. It takes a higher epoch together with the slots, which no other node
+     *       may have seen.
+     *   <li>The old primary was already down when this leadership began, or was cut off before it could confirm
+     *       {@code CLUSTER BUMPEPOCH}.
+     *   <li>The node is silent after an aborted election. It may have been the candidate of that election, and may have
+     *       been promoted.
+     * </ul>
      */
     private List<FormerPrimary> formers(Shard shard, Election election, Node candidate) {
         ShardView view = context.view(shard);
@@ -136,8 +159,9 @@ final class PromoteOrders {
     }
 
     /**
-     * A former primary that starts again claims what it holds of a forgotten owner's slots. Redis gives that claim to the successor, whose config epoch
-     * the owner has yet to pass: the owner would delete its keys.
+     * Returns whether the candidate could inherit a claim to another shard's slots. A former primary that restarts
+     * claims those slots of a forgotten owner for which it has keys. Redis passes that claim to the successor, whose
+     * config epoch the real owner has not exceeded yet. The real owner would then delete its keys.
      */
     private boolean mayInheritClaims(Shard shard, Election election, Node candidate) {
         return election.kind() == ElectionKind.FAILOVER
@@ -147,7 +171,10 @@ final class PromoteOrders {
                         .anyMatch(other -> !other.id().equals(shard.id()) && context.isBanned(other.primary()));
     }
 
-    /** Whether another shard's primary has that config epoch, also one that was promoted a moment ago and has not been looked at since. */
+    /**
+     * Returns whether the primary of another shard has the given config epoch. Unlike the claim table, this includes a
+     * primary that was promoted since its shard was last checked.
+     */
     private boolean isServedWith(Shard shard, long epoch) {
         return context.state().map().shards().stream()
                 .filter(other -> !other.id().equals(shard.id()))
@@ -156,7 +183,10 @@ final class PromoteOrders {
                         && primary.view().orElseThrow().configEpoch() == epoch);
     }
 
-    /** The candidate of another shard may end with the config epoch of a former primary that still runs, as long as that is the highest. */
+    /**
+     * Returns whether the candidate of another shard could end up with the config epoch of this old primary. This is
+     * possible while the old primary is still running and its epoch is the highest.
+     */
     private boolean mayBeTaken(NodeSight old, long epoch) {
         return !old.isGone()
                 && context.state().elections().size() > 1

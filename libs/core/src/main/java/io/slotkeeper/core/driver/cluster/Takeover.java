@@ -8,28 +8,40 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which slots a replica would own after {@code CLUSTER FAILOVER TAKEOVER}, and which it has to be given besides. A takeover brings what the
- * replica takes its primary for the owner of, and gossip may not have told it the truth yet.
+ * Computes which slots a replica would own after {@code CLUSTER FAILOVER TAKEOVER}, and which slots must be assigned to
+ * it in addition. A takeover transfers the slots that the replica believes its primary owns, and that belief may be
+ * outdated because gossip is delayed.
  *
- * @param order names the slots of the shard, and those of others
- * @param ofPrimary what it takes its primary for the owner of; empty when it lists none
- * @param ofUpperPrimary where it last heard of its primary as a replica: the slots of that one's primary
- * @param claims what it takes each node for the owner of
+ * @param order the promote command, which lists the slots of this shard and of all other shards
+ * @param ofPrimary the slots that the replica believes its primary owns; empty if its {@code CLUSTER NODES} lists no
+ *     primary for it
+ * @param ofUpperPrimary if the replica still sees its primary as a replica, the slots of that node's primary
+ * @param claims the slots of each node, according to the replica
  */
 public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet ofUpperPrimary, List<SlotSet> claims) {
     public Takeover {
         claims = List.copyOf(claims);
     }
 
-    /** Slots of other shards that it would claim with a younger config epoch, so that their owner would delete its keys. */
+    /**
+     * Returns the slots of other shards that the replica would claim with a higher config epoch. Their owner would
+     * delete its keys.
+     */
     public SlotSet foreign() {
         return brought().intersect(order.others());
     }
 
     /**
-     * Slots of the shard that the takeover does not bring. They are nobody's as far as it knows, or those of a primary before its own: one that
-     * its own followed; or, where its own has died before it could tell of any, one that has nothing of other shards. Or they have
-     * just come to the shard, and their source has given them up.
+     * Returns the slots of the shard that the takeover does not transfer, and that need {@code CLUSTER ADDSLOTS}. In
+     * the replica's view, each such slot is one of the following:
+     *
+     * <ul>
+     *   <li>unassigned;
+     *   <li>owned by the earlier primary from which its own primary replicated;
+     *   <li>owned by a node that has no slots of other shards, if the replica's primary failed before it announced any
+     *       slot;
+     *   <li>newly migrated to the shard, and given up by its source.
+     * </ul>
      */
     public SlotSet added() {
         boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
@@ -44,8 +56,10 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
     }
 
     /**
-     * Slots that the log has given to the shard, and that it only imports while their source claims them. Its copies may soon be the only ones, and
-     * a takeover of Valkey would delete them: a replica has marks only if its primary knew and fed it when they were set.
+     * Returns the slots that the Raft log has assigned to the shard, but that the replica only imports because their
+     * source still claims them. The replica's copies of these keys may soon be the only ones, and a takeover on Valkey
+     * would delete them. A replica has the IMPORTING state only if its primary knew it and was replicating to it when
+     * the state was set.
      */
     public SlotSet awaited() {
         SlotSet imported = marked(SlotMark.Kind.IMPORTING);
@@ -57,16 +71,17 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
     }
 
     /**
-     * Slots that it is to import and has no marks of. It may hold the only copies of keys that have come one by one, while their source has
-     * all others: nobody must hear of a claim to them.
+     * Returns the slots that the replica must import, but for which it has no IMPORTING state. The replica may hold the
+     * only copies of keys that were migrated one by one, while the source has all other keys. No other node must
+     * therefore see a claim to these slots.
      *
-     * @param open the slots that it has marked
+     * @param open the slots for which the replica has an IMPORTING or MIGRATING state
      */
     public SlotSet unmarked(SlotSet open) {
         return marked(SlotMark.Kind.IMPORTING).minus(open).minus(brought()).minus(added());
     }
 
-    /** Those of the order; but it does not import what it owns. */
+    /** Returns the slot states of the command, without IMPORTING states for slots that the replica will own. */
     public List<SlotMark> marks() {
         List<SlotMark> marks = new ArrayList<>();
         for (SlotMark mark : order.marks()) {
@@ -92,20 +107,27 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
         return claims.stream().reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** Those of {@link #added} of which it has to forget the owner first. */
+    /**
+     * Returns the slots of {@link #added} that another node owns in the replica's view. They need {@code CLUSTER
+     * DELSLOTS} first.
+     */
     public SlotSet disowned() {
         SlotSet added = added();
         return added.isEmpty() ? added : claimed().intersect(added);
     }
 
-    /** Whether it would be a primary without any of the shard's slots, which can only delete its keys. */
+    /**
+     * Returns whether the replica would become a primary without any of the shard's slots. Such a node could only
+     * delete its keys.
+     */
     public boolean isInVain() {
         return !order.slots().isEmpty() && !brought().intersects(order.slots()) && added().isEmpty();
     }
 
     /**
-     * Whether the takeover would announce only some of the shard's slots, as just after others have come. A primary that hears this keeps the
-     * rest, so it does not follow its successor, and deletes the keys of all that it has lost.
+     * Returns whether the takeover would announce only some of the shard's slots, as happens just after a migration to
+     * the shard. The old primary would keep the remaining slots, so it would not become a replica, and it would delete
+     * the keys of all slots that it lost.
      */
     public boolean isPartial() {
         return brought().intersects(order.slots()) && !brought().containsAll(order.slots());

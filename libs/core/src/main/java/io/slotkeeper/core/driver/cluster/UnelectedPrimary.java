@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the replica that has become primary without an election: somebody ran {@code CLUSTER FAILOVER} by hand, or an election was given up
- * although its promotion had happened. Both nodes must say so, unless the primary is gone: Valkey can hand over as it shuts down.
+ * Finds a replica that has become the primary without an election. Either the operator ran {@code CLUSTER FAILOVER}, or
+ * an election was aborted after its promotion had taken effect. Both nodes must report the change, unless the old
+ * primary is down: Valkey can fail over while it shuts down.
  */
 final class UnelectedPrimary {
     private UnelectedPrimary() {}
@@ -32,8 +33,9 @@ final class UnelectedPrimary {
     }
 
     /**
-     * A replica that takes over before it has heard that slots have moved claims others than its primary has. That one does not follow it then: it
-     * stays a primary, and deletes its keys.
+     * Returns whether the old primary is still a primary, but has no slots. This happens when a replica takes over
+     * before it has learned of a slot migration, and so claims different slots than its primary had. The old primary
+     * then does not become a replica, and deletes its keys.
      */
     private static boolean isLeftWithoutSlots(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
@@ -64,7 +66,10 @@ final class UnelectedPrimary {
                         Evidence.claims(view, node) && node.view().orElseThrow().configEpoch() > loser.configEpoch());
     }
 
-    /** Only one that lacks nothing as far as anybody knows: the dead primary may come back with its data. */
+    /**
+     * Returns the successor of a primary that is down, but only if it is not known to lack any writes. The old primary
+     * may still come back with its data.
+     */
     private static Optional<NodeSight> heirOf(LoopContext context, ShardView view, NodeView dead) {
         return outranking(view, dead)
                 .filter(node -> wasReplicaOf(context, node, dead))
@@ -73,13 +78,19 @@ final class UnelectedPrimary {
                 .filter(node -> !hasSlotsOnTheMove(context, view.shard()));
     }
 
-    /** By the offset at which it took over: its own writes since make up for nothing. */
+    /**
+     * Compares the other nodes with the offset at which the successor took over. Later writes to the successor do not
+     * make up for missed ones.
+     */
     private static boolean hadAllWrites(ShardView view, NodeSight heir) {
         long fork = heir.data().orElseThrow().startOffset();
         return !view.anyNode(other -> view.lagBytes(other) >= 0 && other.offset() > fork);
     }
 
-    /** Only a promotion by order brings their marks along. */
+    /**
+     * Returns whether slots are migrating from or to the shard. Only a promote command passes on their IMPORTING or
+     * MIGRATING state.
+     */
     private static boolean hasSlotsOnTheMove(LoopContext context, Shard shard) {
         return !InheritedMarks.of(context, shard).isEmpty()
                 || context.state()
@@ -90,7 +101,10 @@ final class UnelectedPrimary {
                                 move.from().equals(shard.id()) || move.to().equals(shard.id()));
     }
 
-    /** Not so a candidate that was given up, and that its primary has outlived. */
+    /**
+     * Returns whether both replication histories end with the same elections. This is false for an aborted candidate
+     * whose old primary has kept serving.
+     */
     private static boolean knowSameElections(NodeSight one, NodeSight other) {
         return one.data().isPresent()
                 && other.data().isPresent()
@@ -102,15 +116,18 @@ final class UnelectedPrimary {
         return node.data().flatMap(DataReport::lineage).orElse(Lineage.NONE);
     }
 
-    /** What has become of the primary of the map, as the end of a sentence about it. */
+    /** Describes the state of the primary in the slot map, as the end of a sentence about that node. */
     static String fateOfPrimary(ShardView view) {
         if (view.primary().isGone()) {
-            return "is gone.";
+            return "is down.";
         }
-        return isLeftWithoutSlots(view) ? "has lost its slots." : "follows it.";
+        return isLeftWithoutSlots(view) ? "has lost its slots." : "is now its replica.";
     }
 
-    /** A former primary that has won by gossip holds older data. */
+    /**
+     * Returns whether the node's current process has replicated from the primary. This rules out a former primary that
+     * has won by gossip and holds older data.
+     */
     private static boolean wasReplicaOf(LoopContext context, NodeSight node, NodeView primary) {
         return context.sessionOf(node.node())
                 .flatMap(AgentSession::former)
