@@ -2,14 +2,17 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.core.migrate.CopyPace;
 
-/** Times the answers of a node that has many questions open, one at a time. On the agent's event loop. */
+/**
+ * Samples the reply latency of a node that has many pipelined requests pending, one request at a time. Runs on the
+ * agent's event loop.
+ */
 final class AnswerTimer {
 
     private final CopyPace pace;
     private final CopyPace.Side side;
     private long askedNanos;
 
-    /** Up to the one that is timed; 0 while none is. */
+    /** The number of replies that are pending up to and including the timed request; 0 if no request is being timed. */
     private long answersLeft;
 
     AnswerTimer(CopyPace pace, CopyPace.Side side) {
@@ -17,7 +20,7 @@ final class AnswerTimer {
         this.side = side;
     }
 
-    /** More questions were sent, and so many are open now. */
+    /** Records that more requests were sent. {@code pending} is the total number that await a reply. */
     void asked(long open) {
         if (answersLeft == 0) {
             answersLeft = open;

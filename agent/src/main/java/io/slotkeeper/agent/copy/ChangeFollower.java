@@ -21,17 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows everything that changes a node's keys from now on: it asks the node, as a replica does whose link broke for a moment,
- * to go on with the replication stream behind the last byte that was written. The node answers with the stream alone, never with
- * its data set.
+ * Follows all changes to a node's keys by reading its replication stream. It sends {@code PSYNC} with the node's
+ * current offset, like a replica that reconnects after a short outage. The node therefore sends only the stream and
+ * never starts a full sync.
  *
- * <p>It confirms nothing. So the node does not count it when a client waits for replicas, and drops it after
- * {@code repl-timeout}; then it asks again, from where it is. All on the agent's event loop.
+ * <p>The follower never acknowledges an offset. As a result, {@code WAIT} does not count it, and the node disconnects
+ * it after {@code repl-timeout}. The follower then reconnects and continues from its current offset. Runs on the
+ * agent's event loop.
  */
 final class ChangeFollower {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
     private static final String GOES_ON = "+CONTINUE";
-    /** Seconds: Redis' default, should the agent die before it restores the value. */
+    /**
+     * The temporary sync delay in seconds. It equals the Redis default, in case the agent dies before it restores the
+     * previous value.
+     */
     private static final String LATER = "5";
 
     private static final int POLL_MILLIS = 2;
@@ -51,7 +55,7 @@ final class ChangeFollower {
 
     /**
      * @param connect opens a connection to the node
-     * @param failed hears, once it follows, that it cannot go on
+     * @param failed receives the reason if the stream fails after {@link #open} has succeeded
      */
     ChangeFollower(
             Vertx vertx,
@@ -68,17 +72,17 @@ final class ChangeFollower {
         this.failed = failed;
     }
 
-    /** Calls back whenever more of the stream was read. */
+    /** Sets the callback that runs whenever more of the stream has been read. */
     void onProgress(Runnable then) {
         progressed = then;
     }
 
-    /** The replication offset up to which all changes are known. */
+    /** Returns the replication offset up to which all changes have been read. */
     long offset() {
         return start + scanner.taken();
     }
 
-    /** Done when every later change will be heard of. */
+    /** Starts following the stream. Once the future completes, no later change is missed. */
     Future<Void> open() {
         return backlog(0).compose(info -> {
             history = info.text("master_replid");
@@ -92,7 +96,10 @@ final class ChangeFollower {
         socket.ifPresent(NetSocket::close);
     }
 
-    /** A node without replicas keeps no stream until somebody has asked for one. */
+    /**
+     * Waits until the node has a replication backlog. A node without replicas creates the backlog only on the first
+     * {@code PSYNC}.
+     */
     private Future<InfoReply> backlog(int polls) {
         return node.run(NodeRequests.INFO_REPLICATION).compose(reply -> {
             InfoReply info = InfoReply.parse(reply.text());
@@ -100,13 +107,16 @@ final class ChangeFollower {
                 return Future.succeededFuture(info);
             }
             if (polls >= POLLS || closed) {
-                return Future.failedFuture("the node keeps no replication stream");
+                return Future.failedFuture("the source has no replication backlog");
             }
             return polls == 0 ? askOnce() : vertx.timer(POLL_MILLIS).compose(tick -> backlog(polls + 1));
         });
     }
 
-    /** The full copy that is asked for is given up before it begins: the node is told to wait with it, else it would fork at once. */
+    /**
+     * Makes the node create its backlog by requesting a full sync and disconnecting before the sync starts. The sync
+     * delay is raised meanwhile, because the node would otherwise fork immediately.
+     */
     private Future<InfoReply> askOnce() {
         return node.run(List.of(
                         NodeRequests.configGet(NodeSettings.SYNC_DELAY),
@@ -121,7 +131,10 @@ final class ChangeFollower {
                                 replies.get(0).element(1).text()))));
     }
 
-    /** The node takes the request only when it has no other answer left to give. */
+    /**
+     * Logs in and waits for the replies, because the node accepts {@code PSYNC} only on a connection without pending
+     * replies.
+     */
     private Future<Void> greet(NetSocket socket) {
         return Dialogue.atSource(socket, credentials, "REPLCONF", "capa", "eof", "capa", "psync2");
     }
@@ -147,7 +160,7 @@ final class ChangeFollower {
                 answered(answers.appendBuffer(chunk), following);
             }
         });
-        fresh.exceptionHandler(e -> LOG.debug("The replication stream broke", e));
+        fresh.exceptionHandler(e -> LOG.debug("The replication stream connection failed", e));
         fresh.closeHandler(end -> ended(following));
         return fresh.write(request(history, offset() + 1)).compose(asked -> following.future());
     }
@@ -161,7 +174,7 @@ final class ChangeFollower {
         } else if (end >= 0) {
             String error = text.substring(0, end).strip().replaceFirst("^-", "");
             following.tryFail(SourceProblem.of(
-                    "go on with its replication stream", CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
+                    "continue its replication stream (PSYNC)", CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
             close();
         }
     }
@@ -172,15 +185,15 @@ final class ChangeFollower {
             progressed.run();
         } catch (IllegalArgumentException e) {
             close();
-            failed.accept("the replication stream cannot be read: " + e.getMessage());
+            failed.accept("the source's replication stream cannot be parsed: " + e.getMessage());
         }
     }
 
     private void ended(Promise<Void> following) {
-        if (!following.tryFail("the node closed the connection") && !closed) {
+        if (!following.tryFail("the source closed the replication connection") && !closed) {
             follow().onFailure(e -> {
                 if (!closed) {
-                    failed.accept("the replication stream broke: " + e.getMessage());
+                    failed.accept("the source's replication stream was lost and could not be resumed: " + e.getMessage());
                 }
             });
         }

@@ -9,36 +9,43 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Reads a replication stream and tells which keys may have changed. Keys always stand in it as whole words. So that no list of
- * commands has to be complete, every word after a command's name counts as a key, unless the command is known to have one key
- * only, in front: a value that is taken for a key costs one look at a key that does not exist.
+ * Scans a replication stream and reports which keys may have changed. A key always appears in the stream as a whole
+ * argument. Every argument therefore counts as a key, unless the command is known to take a single key as its first
+ * argument. This avoids the need for a complete list of commands. A value that is mistaken for a key only costs one
+ * lookup of a key that does not exist.
  *
- * <p>Takes the stream in chunks of any size; keeps no more of it than the word that it is in.
+ * <p>The scanner accepts chunks of any size, and buffers only the current argument.
  */
 final class ChangeScanner implements CommandScanner.Listener {
     private static final int LONGEST_NAME = 64;
 
     private static final Set<String> WHOLE_DATA_SET = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
 
-    /** All others without an argument, or with one of {@link #HOW} alone, may be the deletion of all keys under another name. */
+    /**
+     * Commands that never delete all keys. Any other command may be a renamed {@code FLUSHALL} if it has no argument,
+     * or only one of {@link #HOW}.
+     */
     private static final Set<String> HARMLESS = Set.of("PING", "MULTI", "EXEC", "DEL", "UNLINK");
 
     private static final Set<String> HOW = Set.of("ASYNC", "SYNC");
 
     private static final byte[] DATABASE_0 = {'0'};
 
-    /** Hears what the stream says, in its order. */
+    /** Receives the changes in stream order. */
     interface Changes {
-        /** A key may have changed, or something that is no key looks like one. */
+        /** Called for a key that may have changed. The argument may also be a value that was mistaken for a key. */
         void changed(byte[] key);
 
-        /** All keys may have changed. */
+        /** Called when any key may have changed, for example by {@code FLUSHALL}. */
         void allChanged();
 
-        /** A script stands there in place of its writes. */
+        /** Called when the stream contains a script instead of the script's writes. */
         void scriptRan();
 
-        /** The node asks its replicas how far they are: for a client, or since it wants to end. */
+        /**
+         * Called when the node requests acknowledgements from its replicas, either for a client or because it is
+         * shutting down.
+         */
         void confirmationWanted();
     }
 
@@ -57,15 +64,15 @@ final class ChangeScanner implements CommandScanner.Listener {
         this.changes = changes;
     }
 
-    /** How many bytes of the stream were taken in. */
+    /** Returns the number of stream bytes that have been scanned. */
     long taken() {
         return taken;
     }
 
     /**
-     * Takes the next bytes. An empty line is a sign of life.
+     * Scans the next chunk. An empty line in the stream is a keepalive.
      *
-     * @throws IllegalArgumentException if they are no replication stream
+     * @throws IllegalArgumentException if the bytes are not a valid replication stream
      */
     void take(Buffer chunk) {
         byte[] bytes = chunk.getBytes();
@@ -75,7 +82,7 @@ final class ChangeScanner implements CommandScanner.Listener {
                 at = scanner.scan(bytes, at);
             }
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("no part of a replication stream: " + e.getMessage(), e);
+            throw new IllegalArgumentException("invalid replication stream: " + e.getMessage(), e);
         }
         taken += bytes.length;
     }
@@ -98,7 +105,7 @@ final class ChangeScanner implements CommandScanner.Listener {
 
     @Override
     public void commandEnds() {
-        // Every word was judged when it ended.
+        // Each argument has already been handled in wordEnds.
     }
 
     @Override
@@ -108,7 +115,7 @@ final class ChangeScanner implements CommandScanner.Listener {
             boolean how = index == 1 && last && mayDeleteAll && HOW.contains(text());
             boolean flushesSlot = index == 1 && name.equals("CLUSTER") && text().equals("FLUSHSLOT");
             if (how || flushesSlot || (selects && !Arrays.equals(word, DATABASE_0))) {
-                // A copy that begins anew says what is wrong with that.
+                // This restarts the copy, and the new copy's checks report the exact problem.
                 changes.allChanged();
             } else if (kept && !selects) {
                 changes.changed(word);

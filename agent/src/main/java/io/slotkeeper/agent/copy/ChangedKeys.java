@@ -5,15 +5,18 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The keys that have to be copied again, each once and the oldest first, and how much of the agent's small heap their names take. */
+/**
+ * The set of keys that must be copied again, oldest first. It also tracks how much of the agent's small heap the key
+ * names use.
+ */
 final class ChangedKeys {
-    /** So few keys are copied within a millisecond or two, while writes wait. */
+    /** This many keys can be copied in one or two milliseconds, which is short enough for the write pause. */
     private static final int FEW = 50;
 
     private static final long MANY_BYTES = 2 << 20;
-    /** A third of the heap. */
+    /** The memory limit for key names: one third of the agent's heap. */
     private static final long MOST_BYTES = 16 << 20;
-    /** What a name takes besides itself. */
+    /** The heap overhead of each entry, in addition to the name itself. */
     private static final int NAME_BYTES = 120;
 
     private final Set<ByteBuffer> names = new LinkedHashSet<>();
@@ -25,7 +28,7 @@ final class ChangedKeys {
         }
     }
 
-    /** Only while there is one. */
+    /** Removes and returns the oldest key. The set must not be empty. */
     byte[] removeOldest() {
         Iterator<ByteBuffer> oldest = names.iterator();
         ByteBuffer key = oldest.next();
@@ -45,17 +48,17 @@ final class ChangedKeys {
         return names.isEmpty();
     }
 
-    /** Writes may wait for them. */
+    /** Returns whether the keys are few enough to be copied while writes are paused. */
     boolean areFew() {
         return names.size() <= FEW;
     }
 
-    /** They go before all other keys. */
+    /** Returns whether the names use so much memory that these keys must be copied before all others. */
     boolean areMany() {
         return bytes >= MANY_BYTES;
     }
 
-    /** There is no room for more. */
+    /** Returns whether the memory limit for key names is reached. */
     boolean areTooMany() {
         return bytes >= MOST_BYTES;
     }

@@ -10,28 +10,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Short conversations on a connection of its own: the first words of a copy, and many small commands at once. */
+/**
+ * Runs short RESP exchanges on a dedicated raw socket: the login at the start of a copy, and pipelines of many small
+ * commands.
+ */
 final class Dialogue {
     private static final String PONG = "+PONG\r\n";
 
     private Dialogue() {}
 
-    /** What was written, to be sent. */
+    /** Returns the encoded commands as a buffer. */
     static Buffer bufferOf(RespWriter commands) {
         return Buffer.buffer(commands.length()).appendBytes(commands.array(), 0, commands.length());
     }
 
     /**
-     * Logs in to another node and gives the connection a name. Fails with what a refusal means; the socket's handlers are free again
-     * afterwards.
+     * Logs in to another node and names the connection. An error reply fails the future with the text of
+     * {@link TargetProblem}. The caller may replace the socket's handlers afterwards.
      */
     static Future<Void> named(NetSocket socket, Optional<Credentials> credentials, String name) {
         return with(socket, credentials, TargetProblem::of, "CLIENT", "SETNAME", name);
     }
 
-    /** Logs in to the agent's own node and sends one command that is answered with OK. */
+    /** Logs in to the agent's own node and sends one command whose expected reply is OK. */
     static Future<Void> atSource(NetSocket socket, Optional<Credentials> credentials, String... words) {
-        return with(socket, credentials, error -> SourceProblem.of("take " + words[0], error), words);
+        return with(socket, credentials, error -> SourceProblem.of("run " + words[0], error), words);
     }
 
     /** Logs in through an import gate, which passes on only the commands of a {@code MIGRATE}. */
@@ -49,13 +52,16 @@ final class Dialogue {
                 .orElse(Future.succeededFuture()));
     }
 
-    /** The first error among answers of one line each, without its sign. */
+    /** Returns the first error among single-line replies, without its leading {@code -}. */
     static Optional<String> refusal(String answers) {
         int sign = ("\n" + answers).indexOf("\n-");
         return sign < 0 ? Optional.empty() : answers.substring(sign + 1).lines().findFirst();
     }
 
-    /** Sends commands and waits for so many lines of answers. They stay one text: there may be a thousand, while writes wait. */
+    /**
+     * Sends commands and waits for the given number of reply lines. The replies are returned unparsed, as one string,
+     * because there may be a thousand of them while writes are paused.
+     */
     static Future<String> ask(NetSocket socket, RespWriter commands, int lines) {
         Promise<String> promise = Promise.promise();
         StringBuilder answers = new StringBuilder();
@@ -70,17 +76,22 @@ final class Dialogue {
                 promise.tryComplete(answers.toString());
             }
         });
-        socket.closeHandler(end -> promise.tryFail("the connection broke"));
+        socket.closeHandler(end -> promise.tryFail("the connection was closed"));
         return socket.write(bufferOf(commands)).compose(sent -> promise.future());
     }
 
-    /** Whether answers hold a refusal that says nothing of its command, and ends from one moment to the next. */
+    /**
+     * Returns whether the replies contain {@code BUSY} or {@code LOADING}. These errors are transient and unrelated to
+     * the command.
+     */
     static boolean isBusy(String answers) {
         String lines = "\n" + answers;
         return lines.contains("\n-BUSY ") || lines.contains("\n-LOADING ");
     }
 
-    /** Sends commands and waits for all that they answer, of whatever length. Fails if the node {@linkplain #isBusy is busy}. */
+    /**
+     * Sends commands and waits for all their replies, of any length. Fails if the node {@linkplain #isBusy is busy}.
+     */
     static Future<String> read(NetSocket socket, RespWriter commands) {
         Promise<String> promise = Promise.promise();
         Buffer answers = Buffer.buffer();
@@ -88,16 +99,16 @@ final class Dialogue {
             answers.appendBuffer(chunk);
             String text = answers.toString(StandardCharsets.ISO_8859_1);
             if (isBusy(text)) {
-                promise.tryFail("the node runs a long script, or reads its data");
+                promise.tryFail("the node is running a long script (BUSY) or loading its data (LOADING)");
             } else if (text.endsWith(PONG)) {
                 promise.tryComplete(text.substring(0, text.length() - PONG.length()));
             }
         });
-        socket.closeHandler(end -> promise.tryFail("the connection broke"));
+        socket.closeHandler(end -> promise.tryFail("the connection was closed"));
         return socket.write(bufferOf(commands.command("PING"))).compose(sent -> promise.future());
     }
 
-    /** Sends commands whose answers do not matter, and waits for the last of them. */
+    /** Sends commands, waits for the last reply, and discards the replies. */
     static Future<Void> tell(NetSocket socket, RespWriter commands) {
         return read(socket, commands).mapEmpty();
     }

@@ -9,24 +9,25 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Hears when somebody deletes all keys of the target, and so the copies that have arrived: the server tells that to everybody who lets it
- * track keys (since Redis 6). A server that refuses that is not watched.
+ * Detects a flush of the target, which would delete the keys that have already been copied. Since Redis 6, a server
+ * announces a flush to every client that has enabled {@code CLIENT TRACKING}. If the target refuses tracking, flushes
+ * are not detected.
  */
 final class FlushWatch {
     private static final String NAME = "slotkeeper-flush-watch";
-    /** Of all single keys those with this prefix would be told: none. */
+    /** A tracking prefix that matches no key, so that the server announces only flushes. */
     private static final String NO_KEY = "slotkeeper:no such key";
-    /** Begins what the server tells without having been asked. */
+    /** The first byte of a RESP3 push message. */
     private static final byte PUSH = '>';
 
     private FlushWatch() {}
 
     /**
-     * Begins to watch.
+     * Starts watching the target.
      *
-     * @param target a connection of its own
-     * @param flushed hears what has happened
-     * @return done when nothing will be missed
+     * @param target a dedicated connection to the target
+     * @param flushed receives the reason when the target is flushed or the connection is closed
+     * @return a future that completes once no later flush can be missed
      */
     static Future<Void> begin(NetSocket target, Optional<Credentials> credentials, Consumer<String> flushed) {
         return Dialogue.named(target, credentials, NAME)
@@ -38,10 +39,10 @@ final class FlushWatch {
                 .onSuccess(on -> {
                     target.handler(told -> {
                         if (isPushed(told)) {
-                            flushed.accept("the target's data set was deleted");
+                            flushed.accept("the target's data set was flushed");
                         }
                     });
-                    target.closeHandler(end -> flushed.accept("the connection that watches the target broke"));
+                    target.closeHandler(end -> flushed.accept("the connection that watches the target for flushes was closed"));
                 });
     }
 

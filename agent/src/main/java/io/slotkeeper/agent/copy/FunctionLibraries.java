@@ -18,8 +18,12 @@ import io.vertx.core.net.NetSocket;
 import java.util.regex.Pattern;
 
 /**
- * The functions that clients have loaded into a node. No slot holds them, so no move of slots brings them: but a new shard has none yet,
- * and whoever calls one must find it there. Those that the target has stay as they are, and what Slotkeeper notes of the source's data is not its.
+ * Copies the function libraries that clients have loaded from the source of a migration to its target. Libraries belong
+ * to no slot, so migrating slots does not transfer them. A new shard has no libraries, but clients must be able to call
+ * their functions there.
+ *
+ * <p>Libraries that the target already has stay unchanged. The library in which Slotkeeper records the source's
+ * replication history is not copied, because it does not describe the target's data.
  */
 public final class FunctionLibraries {
     private static final String NAME = "slotkeeper-functions";
@@ -28,18 +32,21 @@ public final class FunctionLibraries {
 
     private FunctionLibraries() {}
 
-    /** Brings them over a connection of its own. */
+    /** Copies the libraries over a new connection to the target. */
     public static Future<Void> bring(Vertx vertx, AgentOptions options, NodeCommands node, Endpoint target) {
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
         Future<Void> brought = sockets.connect(RedisAddress.tcp(target.host(), target.port()))
                 .compose(socket ->
                         Dialogue.named(socket, options.credentials(), NAME).compose(in -> bring(node, socket)));
-        // A target whose host goes silent never answers.
+        // An unreachable target never replies, so a timeout is needed.
         return TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), brought)
                 .eventually(sockets::close);
     }
 
-    /** Brings them over a connection that is logged in: one library after the other, since the target refuses those that it has. Fails with any other refusal. */
+    /**
+     * Copies the libraries over a connection that is already logged in. Each library is loaded separately, because the
+     * target refuses those that it already has. Any other error fails the future.
+     */
     static Future<Void> bring(NodeCommands node, NetSocket target) {
         return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
             if (CommandRefusal.isIn(libraries.error())) {
@@ -74,7 +81,10 @@ public final class FunctionLibraries {
                 .orElse(Future.succeededFuture());
     }
 
-    /** A library is a list of names and values. */
+    /**
+     * Appends {@code FUNCTION LOAD} for one entry of {@code FUNCTION LIST}, which is a flat list of field names and
+     * values.
+     */
     private static void load(NodeReply library, RespWriter out) {
         for (int i = 0; i + 1 < library.size(); i += 2) {
             if (library.element(i).text().equals(CODE)) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hands out the names of the keys that the agent's node holds in a slot, a batch at a time, however many there are ({@link KeyList}). On a
- * connection of its own; all on the agent's event loop.
+ * Iterates in batches over the key names that the agent's node holds in a slot, however many there are (see
+ * {@link KeyList}). Uses a dedicated connection and runs on the agent's event loop.
  */
 public final class HeldKeys {
     private static final int KEYS_AT_ONCE = 100;
@@ -40,18 +40,21 @@ public final class HeldKeys {
         });
     }
 
-    /** The first names of a slot, none if it is empty. Only when {@link #hasMore} says no. */
+    /**
+     * Starts listing a slot and returns its first batch, which is empty if the slot has no keys. Call it only while
+     * {@link #hasMore} is false.
+     */
     public Future<List<Buffer>> first(int slot) {
         names = new KeyList(socket, SlotSet.of(SlotRange.of(slot)), this::handOut, this::fail);
         return next();
     }
 
-    /** Whether names of that slot are left. */
+    /** Returns whether the current slot has more names. */
     public boolean hasMore() {
         return names != null && !names.isOver();
     }
 
-    /** The next names of that slot. Fails when the connection has broken. */
+    /** Returns the next batch of the current slot. Fails if the connection is lost. */
     public Future<List<Buffer>> next() {
         Promise<List<Buffer>> batch = Promise.promise();
         wanted = batch;
@@ -78,7 +81,7 @@ public final class HeldKeys {
 
     /** Closes the connection. */
     public Future<Void> close() {
-        fail("the keys are listed no more");
+        fail("the key listing was closed");
         return sockets.close();
     }
 }

@@ -12,19 +12,20 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Names the keys of some slots, a few slots at a time. A node lists a slot in one go, however many keys it has; what is not needed
- * yet stays in the connection, so that the agent never holds much more than that. All on the agent's event loop.
+ * Streams the key names of a set of slots, a few slots at a time. {@code CLUSTER GETKEYSINSLOT} returns a whole slot in
+ * one reply, however many keys the slot has. The connection is therefore paused while enough names are buffered, which
+ * bounds the agent's memory use. Runs on the agent's event loop.
  */
 final class KeyList {
-    /** Enough to go on with, and no long answer. */
+    /** The number of names to buffer: enough to keep the copy busy, and small enough to keep replies short. */
     private static final int KEYS_AT_ONCE = 250;
 
-    /** Where names are long, fewer are enough. */
+    /** Limits the buffer by size as well, because names may be long. */
     private static final int BYTES_AT_ONCE = 512 * 1024;
 
     private static final int SLOTS_AT_ONCE = 64;
     private static final String ALL_KEYS = "1000000000";
-    private static final String BROKEN = "the connection that lists keys broke";
+    private static final String BROKEN = "the connection that lists the source's keys was closed";
 
     private final NetSocket node;
     private final Runnable listed;
@@ -34,18 +35,18 @@ final class KeyList {
     private final Deque<byte[]> names = new ArrayDeque<>();
     private long nameBytes;
     private int slotsAtOnce = 1;
-    /** Answers whose beginning is still to come. */
+    /** The number of replies that have not started to arrive. */
     private int answersLeft;
-    /** Names that are still to come of answers that have begun. */
+    /** The number of names that are outstanding in replies that have started to arrive. */
     private long namesLeft;
 
     private long found;
     private final ReplyWords answers = new ReplyWords(this::begun, this::named);
 
     /**
-     * @param node a connection of its own, logged in
-     * @param listed called when there are more names
-     * @param failed hears why there will be no more
+     * @param node a dedicated connection that is logged in
+     * @param listed called when more names are available
+     * @param failed receives the reason when the listing fails
      */
     KeyList(NetSocket node, SlotSet slots, Runnable listed, Consumer<String> failed) {
         this.node = node;
@@ -56,22 +57,22 @@ final class KeyList {
         node.closeHandler(end -> failed.accept(BROKEN));
     }
 
-    /** Whether the keys of a slot have been asked for: later ones are in no list. */
+    /** Returns whether the keys of a slot have been requested. Keys that are created after that are not listed. */
     boolean wasAsked(int slot) {
         return asked.get(slot);
     }
 
-    /** No name waits, and none will come. */
+    /** Returns whether all names have been listed and consumed. */
     boolean isOver() {
         return names.isEmpty() && slots.isEmpty() && !isListing();
     }
 
-    /** No name waits at this moment. */
+    /** Returns whether the buffer is empty at the moment. */
     boolean isEmpty() {
         return names.isEmpty();
     }
 
-    /** The next name; only while there is one. */
+    /** Removes and returns the next name. The buffer must not be empty. */
     byte[] next() {
         byte[] name = names.remove();
         nameBytes -= name.length;
@@ -82,12 +83,12 @@ final class KeyList {
         return answersLeft > 0 || namesLeft > 0;
     }
 
-    /** Has more names come when few are left. */
+    /** Fetches more names if the buffer is less than half full. */
     void goOn() {
         if (names.size() >= KEYS_AT_ONCE / 2 || nameBytes >= BYTES_AT_ONCE / 2) {
             return;
         }
-        // The last piece of an answer may have paused the connection too.
+        // Always resume: the last chunk of a reply may also have paused the connection.
         node.resume();
         if (!isListing() && !slots.isEmpty()) {
             ask();
@@ -123,7 +124,7 @@ final class KeyList {
         namesLeft--;
     }
 
-    /** An answer begins. */
+    /** Handles the first line of a reply. */
     private void begun(RespParser line) {
         switch (line.kind()) {
             case '*' -> {
@@ -132,7 +133,7 @@ final class KeyList {
                 found += line.number();
             }
             case '+' -> {
-                // It was asked only to keep the connection open.
+                // This is the reply to a keepalive PING.
             }
             default -> failed.accept(SourceProblem.of("list its keys", line.text()));
         }

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Copies keys from one node to another: {@code PTTL} and {@code DUMP} here, {@code RESTORE} there, or {@code UNLINK} when the
- * key is gone. Values pass through as they come, whatever their size. Keys arrive in the order in which they were taken, so the
- * last copy of a key is the newest.
+ * Copies keys from one node to another. It runs {@code PTTL} and {@code DUMP} on the source, and then {@code RESTORE}
+ * on the target, or {@code UNLINK} if the key no longer exists. Values of any size are streamed through as they arrive.
+ * The target receives keys in the order in which they were read, so the last copy of a key is the newest.
  *
- * <p>Both connections are its own. All on the agent's event loop.
+ * <p>The pump owns both connections. Runs on the agent's event loop.
  */
 final class KeyPump {
     private static final byte[] PTTL = RespWriter.beginning(2, "PTTL");
@@ -31,18 +31,18 @@ final class KeyPump {
     private static final byte[] FOR_EVER = {'0'};
     private static final byte[] LINE_BREAK = {'\r', '\n'};
 
-    /** The target adds its clock to a lifetime, and makes no key, without an error, when the sum overflows. */
+    /** Caps the TTL. The target adds its current time to the TTL, and silently creates no key if the sum overflows. */
     private static final long LONGEST_LIFETIME_MILLIS = Long.MAX_VALUE / 2;
 
-    /** Hears how the copy goes on. */
+    /** Receives the progress of the copy. */
     interface Listener {
-        /** Why a value of so many bytes must not be sent; empty when it may. */
+        /** Returns why a value of this many bytes must not be sent, or empty if it may be sent. */
         Optional<String> objection(long length);
 
-        /** Some keys have arrived. */
+        /** Called when the target has acknowledged some keys. */
         void arrived();
 
-        /** The copy cannot go on; told once. */
+        /** Called at most once, when the copy has failed. */
         void failed(String why);
     }
 
@@ -55,17 +55,20 @@ final class KeyPump {
     private final AnswerTimer targetTimer;
 
     private final Deque<byte[]> dumped = new ArrayDeque<>();
-    /** Both are used again and again: the agent's heap is small, and each collection of it takes a processor for milliseconds. */
+    /**
+     * Both buffers are reused, because the agent's heap is small and each garbage collection occupies a CPU for
+     * milliseconds.
+     */
     private final RespWriter toSource = new RespWriter();
 
     private final RespWriter toTarget = new RespWriter();
     private final RespParser sourceLine = new RespParser();
     private final RespParser targetLine = new RespParser();
-    /** The answer to the {@code PTTL} of the next key has come. */
+    /** Whether the {@code PTTL} reply for the next key has arrived. */
     private boolean lifetimeKnown;
 
     private long lifetimeMillis;
-    /** Replies of the target that are still to come. */
+    /** The number of replies that the target still has to send. */
     private long open;
 
     private Optional<Promise<Long>> question = Optional.empty();
@@ -75,7 +78,8 @@ final class KeyPump {
     private boolean over;
 
     /**
-     * @param next the key to copy next, empty while there is none; then {@link #goOn} has to be called again
+     * @param next supplies the next key to copy, or empty if none is ready; the caller must then call {@link #goOn}
+     *     again later
      */
     KeyPump(NetSocket source, NetSocket target, CopyPace pace, Supplier<Optional<byte[]>> next, Listener listener) {
         this.source = source;
@@ -85,7 +89,7 @@ final class KeyPump {
         this.pace = pace;
         this.sourceTimer = new AnswerTimer(pace, CopyPace.Side.SOURCE);
         this.targetTimer = new AnswerTimer(pace, CopyPace.Side.TARGET);
-        source.handler(chunk -> parse(chunk, this::dumped));
+        source.handler(chunk -> parse(chunk, this::onSourceChunk));
         target.handler(chunk -> parse(chunk, this::restored));
         source.closeHandler(end -> fail(HangUps.SOURCE));
         target.closeHandler(end -> fail(HangUps.TARGET));
@@ -93,12 +97,12 @@ final class KeyPump {
         target.exceptionHandler(e -> fail(HangUps.TARGET + ": " + e.getMessage()));
     }
 
-    /** All keys that were taken have arrived, and nothing was asked. */
+    /** Returns whether the target has acknowledged all keys and no {@code WAIT} is pending. */
     boolean isIdle() {
         return dumped.isEmpty() && open == 0 && question.isEmpty();
     }
 
-    /** Size of all values that were sent. */
+    /** Returns the total size of the values that were sent. */
     long bytes() {
         return bytes;
     }
@@ -109,7 +113,7 @@ final class KeyPump {
         target.close();
     }
 
-    /** Takes and sends keys, as many as may be on their way. */
+    /** Starts copying more keys, up to the limit for keys in flight. */
     void goOn() {
         int part = pace.nextPart(dumped.size() + open, usualBytes);
         if (over || question.isPresent() || part == 0) {
@@ -132,9 +136,10 @@ final class KeyPump {
     }
 
     /**
-     * How many replicas of the target have received all keys that have arrived. Only while the pump is idle.
+     * Runs {@code WAIT} on the target, and returns how many of its replicas have received all copied keys. The pump
+     * must be idle.
      *
-     * @param wanted answers as soon as there are so many
+     * @param wanted the call returns as soon as this many replicas have acknowledged
      */
     Future<Long> confirmed(int wanted, long millis) {
         Promise<Long> promise = Promise.promise();
@@ -144,7 +149,7 @@ final class KeyPump {
         return promise.future();
     }
 
-    /** Asks the target for some of its {@code INFO}. All keys have arrived, and the pump copies none any more. */
+    /** Stops the pump and sends {@code INFO} commands to the target. The target must have acknowledged all keys. */
     Future<InfoReply> endWith(RespWriter questions) {
         over = true;
         return Dialogue.read(target, questions).map(InfoReply::parse);
@@ -158,7 +163,7 @@ final class KeyPump {
         }
     }
 
-    private void dumped(Buffer chunk) {
+    private void onSourceChunk(Buffer chunk) {
         byte[] data = chunk.getBytes();
         RespWriter out = toTarget.clear();
         int at = 0;
@@ -185,7 +190,7 @@ final class KeyPump {
 
     private void answered(RespWriter out) {
         if (sourceLine.isError()) {
-            fail(SourceProblem.of("give keys away", sourceLine.text()));
+            fail(SourceProblem.of("dump a key", sourceLine.text()));
         } else if (!lifetimeKnown) {
             lifetimeKnown = true;
             lifetimeMillis = sourceLine.number();
@@ -196,7 +201,9 @@ final class KeyPump {
         }
     }
 
-    /** @param length of the value that follows; negative when the key is gone */
+    /**
+     * @param length the length of the value that follows; negative if the key no longer exists
+     */
     private void send(byte[] key, long length, RespWriter out) {
         if (length < 0) {
             out.raw(ASKING).raw(UNLINK).word(key);
@@ -214,7 +221,10 @@ final class KeyPump {
         }
     }
 
-    /** A key that ends within this millisecond must not live for ever. */
+    /**
+     * Converts a {@code PTTL} reply to the TTL of {@code RESTORE}. A TTL of 0 becomes 1, because 0 means "no expiry" to
+     * {@code RESTORE}.
+     */
     private static byte[] lifetime(long millis) {
         long bounded = Math.max(1, Math.min(LONGEST_LIFETIME_MILLIS, millis));
         return millis < 0 ? FOR_EVER : RespWriter.bytes(Long.toString(bounded));

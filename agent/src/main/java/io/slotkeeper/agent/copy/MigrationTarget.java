@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** Direct access to the target of a key-by-key migration, for the duration of one command. Runs on the agent's event loop. */
+/**
+ * Gives direct access to the target of a key-by-key migration, for the duration of one command. Runs on the agent's
+ * event loop.
+ */
 public final class MigrationTarget {
     private static final String NAME = "slotkeeper-migrate";
     private static final int ANSWER_MILLIS = 2_000;
@@ -56,7 +59,7 @@ public final class MigrationTarget {
                 .toList());
     }
 
-    /** Makes the next {@link #deleteIfUnchanged} depend on these keys. */
+    /** Runs {@code WATCH} on the keys, so that the next {@link #deleteIfUnchanged} aborts if one of them changes. */
     public Future<Void> watch(List<Buffer> keys) {
         return askEach("WATCH", keys).mapEmpty();
     }
@@ -69,9 +72,9 @@ public final class MigrationTarget {
     }
 
     /**
-     * Completes when no earlier {@code MIGRATE} of the key's slot can reach the target any more. The gate drops older connections once a
-     * newer one names a key of their slot, and replies when the target has executed what they had delivered. A {@code RESTORE} without a
-     * value does that and changes nothing.
+     * Completes when no earlier {@code MIGRATE} of the key's slot can reach the target any more. The gate drops older
+     * connections once a newer connection names a key of their slot. It replies when the target has executed everything
+     * that the older connections had delivered. A {@code RESTORE} without a value triggers this and changes no data.
      */
     public Future<Void> fence(Buffer key) {
         RespWriter restore = new RespWriter().command(RespWriter.bytes("RESTORE-ASKING"), key.getBytes());
@@ -107,12 +110,15 @@ public final class MigrationTarget {
                 .compose(reply -> ClusterNodesReply.parse(reply.text())
                         .node(gate.id())
                         .map(line -> sockets.connect(RedisAddress.tcp(line.host(), line.port())))
-                        .orElseGet(() -> Future.failedFuture("the node does not know the target")))
+                        .orElseGet(() -> Future.failedFuture("the target is not in the source's CLUSTER NODES")))
                 .compose(socket ->
                         Dialogue.named(socket, options.credentials(), NAME).map(socket));
     }
 
-    /** A server lists TLS ports only on a TLS connection, and a Unix socket is never one. */
+    /**
+     * Runs {@code CLUSTER NODES} on the source. With TLS the Unix socket is avoided, because a server lists TLS ports
+     * only on a TLS connection.
+     */
     private Future<NodeReply> clusterNodes() {
         Request nodes = NodeRequests.of("CLUSTER", "NODES");
         if (options.tls().isEmpty() || !options.redis().isUnix()) {

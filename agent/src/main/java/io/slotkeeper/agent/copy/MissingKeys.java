@@ -15,10 +15,15 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks the owner of slots which keys it does not have. On a connection of its own; all on the agent's event loop. */
+/**
+ * Finds the keys that the owner of some slots does not have. Uses a dedicated connection and runs on the agent's event
+ * loop.
+ */
 public final class MissingKeys {
     static final String NAME = "slotkeeper-restore";
-    /** What {@code PTTL} answers; the agents' user has the right to ask that. */
+    /**
+     * The {@code PTTL} reply for a missing key. {@code PTTL} is used because the agents' ACL user is allowed to run it.
+     */
     private static final String NO_SUCH_KEY = ":-2";
 
     private final NodeSockets sockets;
@@ -41,8 +46,9 @@ public final class MissingKeys {
     }
 
     /**
-     * Whether the owner's data goes back to a point at which it had all keys, so that clients have deleted whatever is missing. A node that
-     * was made to give slots up deletes their keys itself: an owner without any key may have done that.
+     * Returns whether all missing keys were deleted by clients rather than lost. That is the case if the owner's
+     * replication history contains the point at which it had all keys. The result is false if the owner has no key at
+     * all in the slots, because a node that is forced to give up slots deletes their keys itself.
      */
     public Future<Boolean> areDeleted(SlotSet slots, HistoryPoint copied) {
         RespWriter counts = new RespWriter();
@@ -51,7 +57,7 @@ public final class MissingKeys {
                 .map(InfoReply::parse)
                 .compose(now -> now.isPrimary()
                         ? Future.succeededFuture(now)
-                        : Future.<InfoReply>failedFuture("the owner is a replica"))
+                        : Future.<InfoReply>failedFuture("the new owner of the slots is a replica"))
                 .compose(now -> copied.isIn(now.text("master_replid"), now.offset(), now.resumed())
                         ? Dialogue.ask(socket, counts, slots.size()).compose(MissingKeys::hasSome)
                         : Future.succeededFuture(false));
@@ -59,12 +65,15 @@ public final class MissingKeys {
 
     private static Future<Boolean> hasSome(String counts) {
         return Dialogue.refusal(counts)
-                .<Future<Boolean>>map(why -> Future.failedFuture("the owner does not count its keys: " + why))
+                .<Future<Boolean>>map(why -> Future.failedFuture("the new owner of the slots refused to count its keys: " + why))
                 .orElseGet(() -> Future.succeededFuture(
                         counts.lines().anyMatch(count -> count.startsWith(":") && !count.equals(":0"))));
     }
 
-    /** Those that the owner lacks. Fails when it says that they are none of its own. */
+    /**
+     * Returns those of the keys that the owner lacks. Fails on an error reply, for example if the node does not own
+     * their slot.
+     */
     public Future<List<Buffer>> of(List<Buffer> keys) {
         RespWriter questions = new RespWriter();
         keys.forEach(key -> questions.command(RespWriter.bytes("PTTL"), key.getBytes()));

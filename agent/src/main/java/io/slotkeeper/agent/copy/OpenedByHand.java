@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Slots that the node is to give away key by key ({@code MIGRATING}) while an operation copies them. A promotion may have left that
- * behind, or somebody moves them by hand. In the second case keys are at the other node that are nowhere else, and nobody can tell them from
- * copies.
+ * Handles slots that are in the MIGRATING state on the source while an operation copies them. Either a promotion has
+ * left that state behind, or an operator is migrating the slots manually. In the second case the other node holds keys
+ * that exist nowhere else, and they cannot be distinguished from copies.
  */
 public final class OpenedByHand {
     private static final String NAME = "slotkeeper-look";
@@ -39,8 +39,9 @@ public final class OpenedByHand {
     }
 
     /**
-     * Closes them, and those of its own that it has marked as imported since it was a replica of Valkey. Fails, and closes none, when the node
-     * that they go to holds keys of them.
+     * Clears the MIGRATING state of these slots. It also clears the IMPORTING state of slots that the node owns, which
+     * a Valkey node may have kept from its time as a replica. Fails without changing any slot if the destination node
+     * holds keys in them or does not reply.
      */
     public Future<Void> close(SlotSet slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
@@ -63,7 +64,7 @@ public final class OpenedByHand {
 
     private Future<Void> checkEmpty(Optional<ClusterNodeLine> peer, SlotSet slots) {
         if (peer.isEmpty() || peer.get().host().isEmpty()) {
-            // Forgotten by all: what it holds, if it is anywhere, is out of reach.
+            // The cluster has forgotten the peer, so any keys that it still holds are unreachable.
             return Future.succeededFuture();
         }
         RedisAddress address = RedisAddress.tcp(peer.get().host(), peer.get().port());
@@ -72,12 +73,12 @@ public final class OpenedByHand {
                                 socket, options.credentials(), NAME)
                         .compose(in -> keys(socket, slots))))
                 .eventually(sockets::close)
-                .map(keys -> keys == 0 ? "" : "which holds keys of them")
-                .otherwise(silent -> "which does not answer")
+                .map(keys -> keys == 0 ? "" : "which already holds keys in these slots")
+                .otherwise(silent -> "which does not respond")
                 .compose(objection -> objection.isEmpty()
                         ? Future.succeededFuture()
                         : Future.failedFuture(MoveProblem.MOVED_BY_HAND.say(
-                                "somebody moves slots " + slots + " by hand to " + address + ", " + objection)));
+                                "slots " + slots + " are being migrated manually to " + address + ", " + objection)));
     }
 
     private static Future<Long> keys(NetSocket socket, SlotSet slots) {

@@ -4,14 +4,19 @@ import io.slotkeeper.resp.RespParser;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.Consumer;
 
-/** Reads replies from chunks of any size, without nesting them: whole bulk strings, and all other lines. */
+/**
+ * Parses RESP replies from chunks of any size into a flat sequence, ignoring their nesting. Bulk strings go to one
+ * callback as a whole, and all other lines go to the other callback.
+ */
 final class ReplyWords {
     private final Consumer<RespParser> lines;
     private final Consumer<byte[]> words;
     private final RespParser parser = new RespParser();
     private byte[] word = {};
 
-    /** @param lines gets the parser while it holds a line */
+    /**
+     * @param lines receives the parser while it is positioned on a line
+     */
     ReplyWords(Consumer<RespParser> lines, Consumer<byte[]> words) {
         this.lines = lines;
         this.words = words;

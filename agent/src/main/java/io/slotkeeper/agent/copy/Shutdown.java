@@ -5,15 +5,16 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.vertx.core.Future;
 
 /**
- * Whether the node is about to end. Since Redis 7.0 it has writes wait until all replicas have confirmed the last of them, for ten
- * seconds at most; who follows its stream without ever confirming anything has to go.
+ * Detects that the node is shutting down. Since Redis 7.0, a node that shuts down pauses writes for up to ten seconds,
+ * until all replicas have acknowledged the last write. A copy follows the replication stream without acknowledging
+ * anything, so it must disconnect.
  */
 public final class Shutdown {
     private static final String FIELD = "shutdown_in_milliseconds:";
 
     private Shutdown() {}
 
-    /** Fails when it is. */
+    /** Fails if the node is shutting down. */
     public static Future<Void> refuse(NodeCommands node) {
         return node.run(NodeRequests.of("INFO", "server"))
                 .compose(info -> info.text().contains(FIELD)

@@ -18,21 +18,24 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Names keys that a module changes besides those of the command that its node replicates: RedisTimeSeries compacts into other series, and
- * tells its replicas of the first one only, since they do the same. So with scripts, where Redis 6.2 is set to replicate them in place of
- * their writes. The server names every changed key to whoever tracks all of them. All on the agent's event loop.
+ * Tracks key changes that the replication stream does not name. A module may change keys other than those in the
+ * replicated command. For example, RedisTimeSeries compacts a series into other series but replicates only the original
+ * write, because the replicas compact too. The same applies to scripts if Redis 6.2 is configured to replicate scripts
+ * instead of their writes.
+ *
+ * <p>{@code CLIENT TRACKING ON BCAST} makes the server report every changed key. Runs on the agent's event loop.
  */
 final class SideChanges {
     private static final String NAME = "slotkeeper-side-changes";
     private static final Pattern MODULE = Pattern.compile("module:name=([^,]+),");
-    /** They come with Redis 8 and with Valkey 9.1, and replicate what they do. */
+    /** Modules that are bundled with Redis 8 and Valkey 9.1, and that replicate all their changes. */
     private static final Set<String> HARMLESS = Set.of("vectorset", "lua");
 
     private final NetSocket node;
     private final Consumer<byte[]> changed;
     private final Deque<Promise<Void>> questions = new ArrayDeque<>();
     private final ReplyWords answers = new ReplyWords(this::begun, this::told);
-    /** The first word of a push says what it is. */
+    /** Whether the next bulk string is the first of a push message. That string is the message type, not a key. */
     private boolean atKind;
 
     private SideChanges(NetSocket node, Consumer<byte[]> changed) {
@@ -40,7 +43,10 @@ final class SideChanges {
         this.changed = changed;
     }
 
-    /** Whether a node has modules that may do so, or replicates scripts. Not by {@code MODULE LIST}, which is often forbidden. */
+    /**
+     * Returns whether the node has modules that may change other keys, or replicates whole scripts. It uses {@code INFO
+     * modules}, because {@code MODULE LIST} is often denied.
+     */
     static Future<Boolean> arePossible(NodeCommands node) {
         return node.run(List.of(NodeRequests.of("INFO", "modules"), NodeRequests.configGet("lua-replicate-commands")))
                 .map(replies -> mayChangeOthers(replies.get(0))
@@ -52,11 +58,11 @@ final class SideChanges {
     }
 
     /**
-     * Begins to listen.
+     * Starts tracking.
      *
-     * @param node a connection of its own
-     * @param changed gets every key that changes from now on, of whatever slot
-     * @param failed hears why there will be no more
+     * @param node a dedicated connection
+     * @param changed receives every key that changes from now on, in any slot
+     * @param failed receives the reason when tracking ends
      */
     static Future<SideChanges> begin(
             NetSocket node, Optional<Credentials> credentials, Consumer<byte[]> changed, Consumer<String> failed) {
@@ -72,14 +78,16 @@ final class SideChanges {
     }
 
     private void ended(Consumer<String> failed) {
-        String why = "the connection that tells of changed keys broke";
+        String why = "the connection that tracks changed keys on the source was closed";
         while (!questions.isEmpty()) {
             questions.remove().tryFail(why);
         }
         failed.accept(why);
     }
 
-    /** Done when every change before this moment has been told. Asked now and then, it keeps the connection open. */
+    /**
+     * Completes when all earlier changes have been reported. Calling it periodically also keeps the connection alive.
+     */
     Future<Void> settled() {
         return ask("PING");
     }
@@ -95,9 +103,9 @@ final class SideChanges {
         switch (line.kind()) {
             case '>' -> atKind = true;
             case '+' -> questions.remove().complete();
-            case '-' -> questions.remove().fail(SourceProblem.of("tell of changed keys", line.text()));
+            case '-' -> questions.remove().fail(SourceProblem.of("track changed keys (CLIENT TRACKING)", line.text()));
             default -> {
-                // A list of keys begins, or all were deleted: the replication stream says so too.
+                // This line starts a list of keys, or announces a flush. The replication stream also shows a flush.
             }
         }
     }

@@ -23,19 +23,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One copy of the keys of some slots, from its beginning until the target may take the slots over.
+ * Runs the copy phase of a slot migration for one slot batch, until the target is ready for the cutover.
  *
  * <pre>
- * listing     all keys of the slots are listed, some slots at a time, and copied
- * following   what has changed since its slot was listed is copied again, until few keys are left
- * finishing   writes wait: the stream is read up to the last of them, and what it names is copied
+ * listing     lists all keys of the slots, a few slots at a time, and copies them
+ * following   copies again the keys that changed after their slot was listed, until few are left
+ * finishing   with writes paused, reads the replication stream up to the last write and copies the keys that it names
  * </pre>
  *
- * <p>It works only while an order asks for it, and gives itself up when none comes any more; none comes while a big key keeps the
- * node busy. All on the agent's event loop.
+ * <p>The copy makes progress only while a command from the leader is running. It closes itself if no further command
+ * arrives. That timeout is long, because no command arrives while a big key blocks the node. Runs on the agent's event
+ * loop.
  */
 public final class SlotCopy {
-    /** Begins the name of the connection to the target; the slots follow. */
+    /** The prefix of the client name of the connection to the target. The slots are appended to it. */
     public static final String CONNECTION_NAME = "slotkeeper-copy:";
 
     private static final String SOURCE_NAME = "slotkeeper-source";
@@ -55,7 +56,7 @@ public final class SlotCopy {
     private Optional<SideChanges> sideChanges = Optional.empty();
     private Optional<TargetMemory> memory = Optional.empty();
     private Optional<TargetReceipt> receipt = Optional.empty();
-    /** Connections on which nothing may be said for long. */
+    /** Connections that may stay idle for a long time and need a keepalive. */
     private final List<NetSocket> quiet = new ArrayList<>();
 
     private Optional<KeyPump> pump = Optional.empty();
@@ -64,7 +65,7 @@ public final class SlotCopy {
     private Optional<KeyList> names = Optional.empty();
     private final ChangedKeys changed = new ChangedKeys();
     private long keys;
-    /** All keys that were listed have reached as many replicas of the target as are wanted. */
+    /** Whether the required number of the target's replicas have acknowledged all listed keys. */
     private boolean confirmed;
 
     private boolean confirming;
@@ -76,10 +77,10 @@ public final class SlotCopy {
     private String problem = "";
 
     /**
-     * Does nothing before {@link #begin}.
+     * Creates the copy. It connects only in {@link #begin}.
      *
-     * @param node a connection to the node for questions
-     * @param order the first order of this copy
+     * @param node a connection to the source for short commands
+     * @param order the first command of this copy
      */
     public SlotCopy(Vertx vertx, AgentOptions options, NodeCommands node, SlotOrder.CopySlots order) {
         this.vertx = vertx;
@@ -94,23 +95,23 @@ public final class SlotCopy {
                 vertx, node, () -> sockets.connect(options.redis()), options.credentials(), changes, this::fail);
     }
 
-    /** What has ended the copy; empty while nothing has. */
+    /** Returns why the copy has ended, or an empty string while it is active. */
     public String problem() {
         return problem;
     }
 
-    /** Whether an order is about this copy. */
+    /** Returns whether a command refers to this copy, which means the same slots and the same target. */
     public boolean isOf(SlotOrder.CopySlots other) {
         return order.slots().equals(other.slots())
                 && order.target().id().equals(other.target().id());
     }
 
-    /** The slots whose keys are copied. */
+    /** Returns the slots whose keys are copied. */
     public SlotSet slots() {
         return order.slots();
     }
 
-    /** Connects. Done when no change will be missed. */
+    /** Opens all connections. Once the future completes, no later change is missed. */
     public Future<Void> begin() {
         follower.onProgress(this::goOn);
         RedisAddress to = RedisAddress.tcp(order.target().host(), order.target().port());
@@ -141,7 +142,9 @@ public final class SlotCopy {
                 .mapEmpty();
     }
 
-    /** The names let the target's agent end the connection of a copy that was given up. */
+    /**
+     * Logs in and names the connections. The target's agent uses the name to close the connection of an abandoned copy.
+     */
     private Future<Void> logIn(NetSocket lists, NetSocket source, NetSocket target) {
         return Dialogue.atSource(lists, options.credentials(), "CLIENT", "SETNAME", SOURCE_NAME)
                 .compose(in -> Dialogue.atSource(source, options.credentials(), "CLIENT", "SETNAME", SOURCE_NAME))
@@ -158,9 +161,9 @@ public final class SlotCopy {
     }
 
     /**
-     * Goes on for a while.
+     * Continues the copy within the limits of the command.
      *
-     * @return whether few keys are left. Fails with what went wrong
+     * @return whether only a few keys are left; fails with the reason if the copy has failed
      */
     public Future<Boolean> run(SlotOrder.CopySlots now) {
         allowed = now.limits().maxKeys() == 0 ? Long.MAX_VALUE : now.limits().maxKeys();
@@ -170,10 +173,10 @@ public final class SlotCopy {
     }
 
     /**
-     * Copies the rest; nothing is written to the node any more.
+     * Copies the remaining keys while the source's writes are paused.
      *
-     * @param offset replication offset after the last write
-     * @return whether all keys have arrived in time
+     * @param offset the replication offset after the last write
+     * @return whether the target received all keys in time
      */
     public Future<Boolean> finish(SlotOrder.CopySlots now, long offset) {
         allowed = Long.MAX_VALUE;
@@ -181,11 +184,12 @@ public final class SlotCopy {
         pace.hurry();
         confirmed = false;
         return sideChanges
-                // The connection of a copy that has ended answers nothing.
+                // If the copy has already ended, the tracking connection is closed and would never reply.
                 .filter(hearing -> problem.isEmpty())
                 .map(SideChanges::settled)
                 .orElse(Future.succeededFuture())
-                // A copy that ends meanwhile closes that connection too: its reason counts.
+                // If the copy ends meanwhile, it closes the tracking connection too. Report the copy's reason in that
+                // case.
                 .compose(
                         heard -> work(now),
                         broken -> problem.isEmpty() ? Future.failedFuture(broken) : Future.failedFuture(problem));
@@ -199,10 +203,10 @@ public final class SlotCopy {
         if (pump.filter(KeyPump::isIdle).isPresent()) {
             arrivedNanos = System.nanoTime();
         } else if (System.nanoTime() - arrivedNanos > NodeWatch.LONGEST_VALUE_MILLIS * 1_000_000) {
-            fail("no key has arrived at the target for a minute");
+            fail("the target has not acknowledged any key for a minute");
             return Future.failedFuture(problem);
         }
-        // The servers close connections that say nothing, after their `timeout`.
+        // The servers close idle connections after their `timeout` setting.
         quiet.forEach(socket -> socket.write(PING));
         memory.ifPresent(TargetMemory::look);
         sideChanges.ifPresent(SideChanges::settled);
@@ -223,15 +227,17 @@ public final class SlotCopy {
         mine.ifPresent(promise -> promise.tryComplete(complete));
     }
 
-    /** How far it is. */
+    /** Returns the progress of the copy. */
     public MoveFigures figures(boolean complete) {
         return new MoveFigures(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0);
     }
 
     /**
-     * Where the target's history is when all keys have arrived; nothing can be copied afterwards.
+     * Returns the position in the target's replication history after it has received all keys. No key can be copied
+     * afterwards.
      *
-     * @return empty when a target that cannot evict keys does not say so in time. Fails when some of them may be gone again
+     * @return empty if a target without {@code maxmemory} does not reply in time; fails if the target may have lost
+     *     copied keys
      */
     public Future<Optional<HistoryPoint>> reached() {
         return receipt.orElseThrow()
@@ -239,10 +245,10 @@ public final class SlotCopy {
                 .onFailure(e -> fail(e.getMessage()));
     }
 
-    /** Gives the copy up, or ends it when it is finished. */
+    /** Releases all resources. An unfinished copy is abandoned. */
     public void close() {
         vertx.cancelTimer(timer);
-        problem = problem.isEmpty() ? "the copy was given up" : problem;
+        problem = problem.isEmpty() ? "the copy was abandoned" : problem;
         follower.close();
         pump.ifPresent(KeyPump::close);
         sockets.close();
@@ -274,15 +280,18 @@ public final class SlotCopy {
             keys++;
             return Optional.of(listed.next());
         }
-        // What has changed is copied again when the rest is there, since it may change once more; or when there is much
-        // to remember.
+        // Changed keys are copied last, because they may change again. They go first only if their names use too much
+        // memory.
         if (changed.isEmpty() || !(many || listed.isOver()) || isDueToConfirm()) {
             return Optional.empty();
         }
         return Optional.of(changed.removeOldest());
     }
 
-    /** Whether the nodes' clients go first for a moment; the copy goes on by itself then. */
+    /**
+     * Returns whether the copy is backing off in favour of the nodes' clients. Starts a backoff if one is due; a timer
+     * then resumes the copy.
+     */
     private boolean givesWay() {
         long millis = pace.restNanos(System.nanoTime()) / 1_000_000;
         if (millis > 0 && !resting) {
@@ -299,7 +308,10 @@ public final class SlotCopy {
         return untilOffset != Long.MAX_VALUE;
     }
 
-    /** The target's replicas have much to catch up with: better now than while writes wait. */
+    /**
+     * Returns whether to wait for the target's replicas now. They may be far behind, and should catch up before writes
+     * are paused.
+     */
     private boolean isDueToConfirm() {
         return !confirmed && !isFinishing() && changed.areFew() && !changed.areMany();
     }
@@ -336,7 +348,7 @@ public final class SlotCopy {
         pump.get().confirmed(wanted, CONFIRM_MILLIS).onComplete(answer -> {
             confirming = false;
             if (answer.succeeded()) {
-                // An answer from before writes were paused says nothing about the last of them.
+                // A WAIT that was sent before the write pause does not cover the last writes.
                 confirmed = answer.result() >= wanted && asked == untilOffset;
                 goOn();
             }
@@ -357,8 +369,9 @@ public final class SlotCopy {
                 changed.add(key);
             }
             if (changed.areTooMany()) {
-                String why = "too many keys have changed in slots " + slots() + " since they were copied";
-                // While no leader asks, or a node hangs, they pile up at any speed: then a new beginning is enough.
+                String why = "too many keys in slots " + slots() + " have changed since they were copied";
+                // Changes also pile up at a low write rate if the leader sends no command or a node hangs. Restarting
+                // the copy is enough in that case.
                 boolean outrun = turn.isPresent() && System.nanoTime() - arrivedNanos < STALLED_NANOS;
                 fail(outrun ? MoveProblem.KEYS_CHANGE_TOO_FAST.say(why) : why);
             }
@@ -366,17 +379,20 @@ public final class SlotCopy {
 
         @Override
         public void allChanged() {
-            fail("the node's data set was deleted or exchanged");
+            fail("the source's data set was flushed or swapped");
         }
 
         @Override
         public void scriptRan() {
             if (names.isPresent() && sideChanges.isEmpty()) {
-                fail("the node has begun to replicate scripts in place of their writes (lua-replicate-commands)");
+                fail("the source has started to replicate scripts instead of their writes (lua-replicate-commands)");
             }
         }
 
-        /** Clients ask for that too, as often as they like. */
+        /**
+         * Checks whether the node is shutting down. The check is rate-limited, because clients can trigger this request
+         * at any rate.
+         */
         @Override
         public void confirmationWanted() {
             if (!looking && problem.isEmpty()) {

@@ -20,33 +20,40 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Two connections by which slots with copied keys change their owner: both are open before anything happens, so that little time
- * lies between the two nodes. All on the agent's event loop.
+ * Performs the cutover: transfers the ownership of copied slots from the local node (the source) to the target. Both
+ * connections are opened in advance, to keep the interval between the two nodes' changes short. Runs on the agent's
+ * event loop.
  *
  * <pre>
- * target   a config epoch above the node's
- * target   MULTI, the slots are its own, writes paused, EXEC       both serve the same reads now, and no write
- * node     MULTI, the slots are nobody's, then the target's, EXEC  clients are redirected
- * target   writes go on; all nodes are told
+ * node     commands                                              result
+ * target   CLUSTER BUMPEPOCH                                     its config epoch is above the source's
+ * target   MULTI, DELSLOTS, ADDSLOTS, CLIENT PAUSE WRITE, EXEC   both nodes serve the same reads and no writes
+ * source   MULTI, DELSLOTS, SETSLOT NODE target, EXEC            clients are redirected to the target
+ * target   CLIENT UNPAUSE, CLUSTER MEET                          writes resume, and all nodes learn the new owner
  * </pre>
  *
- * <p>Both transactions are queued first, and the node's {@code EXEC} is sent right behind the target's. So it is at the node before the target's
- * gossip, by which Redis 8 would end while its writes are paused; and the target has its own before a redirected client gets there.
+ * <p>Both transactions are queued first, and the source's {@code EXEC} is sent right after the target's. The source's
+ * {@code EXEC} thus arrives before the target's gossip, which would crash Redis 8 while its writes are paused. The
+ * target's {@code EXEC} arrives before any redirected client.
  *
- * <p>Valkey takes {@code SETSLOT} for a write, so it waits while writes are paused, and version 9 ends by a failed assertion when a
- * primary with replicas meets one in a transaction. There the node hears from the target that the slots are gone, and deletes its
- * copies itself.
+ * <p>Valkey treats {@code SETSLOT} as a write, so the command blocks while writes are paused. Valkey 9 also crashes
+ * with a failed assertion if a primary with replicas runs {@code SETSLOT} in a transaction. A Valkey source therefore
+ * learns of the new owner by gossip, and deletes its copies itself.
  *
- * <p>The target takes slots that it does not import: so it does not announce each of them at once. A node that hears of it deletes
- * its keys of these slots in one go, and its clients wait. {@code SETSLOT} gives no slot away that has keys; a slot that is
- * nobody's may have some.
+ * <p>The target takes the slots without the IMPORTING state, so that it does not announce each slot immediately. A
+ * source that learns of the new owner by gossip deletes all keys of these slots at once, which blocks its clients. The
+ * source runs {@code DELSLOTS} first because {@code SETSLOT} refuses to give away a slot that has keys, while an
+ * unassigned slot may have keys.
  */
 public final class SlotSwitch {
-    /** Ends by itself should this agent die in between: then others are told by gossip. */
+    /**
+     * The target's write pause expires by itself if this agent dies during the cutover. The other nodes then learn the
+     * new owner by gossip.
+     */
     private static final String PAUSE_MILLIS = "300";
 
     private static final String NAME = "slotkeeper-switch";
-    /** For each conversation; a node that hangs answers none. */
+    /** The timeout of each exchange, because a hung node never replies. */
     private static final int ANSWER_MILLIS = 1500;
 
     private final Vertx vertx;
@@ -58,10 +65,12 @@ public final class SlotSwitch {
     private NetSocket node;
     private NetSocket target;
     private boolean byHearsay;
-    /** Commands of the node's transaction, with its {@code MULTI}. */
+    /** The number of commands in the source's transaction, including {@code MULTI}. */
     private int queuedAtNode;
 
-    /** @param owner the target */
+    /**
+     * @param owner the target, which becomes the new owner
+     */
     SlotSwitch(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
         this.vertx = vertx;
         this.sockets = new NodeSockets(vertx, options.tls());
@@ -79,7 +88,9 @@ public final class SlotSwitch {
         return slots.equals(moved) && owner.equals(to);
     }
 
-    /** Opens both connections, and changes nothing. Fails when another node answers at the target's address. */
+    /**
+     * Opens both connections without changing any slot. Fails if a different node is listening at the target's address.
+     */
     Future<SlotSwitch> open() {
         Future<Void> reached = connect(RedisAddress.tcp(owner.host(), owner.port()))
                 .compose(socket -> {
@@ -89,7 +100,7 @@ public final class SlotSwitch {
         return closedOnFailure(Future.all(openAlone(), reached));
     }
 
-    /** Opens the connection to the node only: enough to {@link #give} or {@link #drop}. */
+    /** Opens only the connection to the source, which is enough for {@link #give} and {@link #drop}. */
     Future<SlotSwitch> openAlone() {
         return closedOnFailure(connect(options.redis())
                 .compose(socket -> {
@@ -100,7 +111,7 @@ public final class SlotSwitch {
                 .compose(info -> {
                     InfoReply server = InfoReply.parse(info);
                     if (!server.has("run_id")) {
-                        return Future.failedFuture("the node does not say what it is: " + info.strip());
+                        return Future.failedFuture("the source's reply to INFO server has no run_id: " + info.strip());
                     }
                     byHearsay = server.offers(Capability.VALKEY_CLUSTER);
                     return byHearsay ? Future.succeededFuture() : prepareToGive();
@@ -112,7 +123,10 @@ public final class SlotSwitch {
         return closedOnFailure(Future.all(queueAtNode(new RespWriter().command("PING"), 1), identifyTarget()));
     }
 
-    /** Whether the node gives no slots away by a transaction, and has to hear of their new owner. */
+    /**
+     * Returns whether the source must learn the new owner by gossip, because it cannot give slots away in a transaction
+     * (Valkey).
+     */
     public boolean isByHearsay() {
         return byHearsay;
     }
@@ -125,7 +139,7 @@ public final class SlotSwitch {
         return ask(target, new RespWriter().command("CLUSTER", "MYID"), 2)
                 .compose(id -> id.contains(owner.id().hex())
                         ? Future.succeededFuture()
-                        : Future.failedFuture("another node answers at " + owner.host() + ":" + owner.port()));
+                        : Future.failedFuture("a node other than the target is listening at " + owner.host() + ":" + owner.port()));
     }
 
     private Future<NetSocket> connect(RedisAddress address) {
@@ -133,7 +147,7 @@ public final class SlotSwitch {
                 .map(socket));
     }
 
-    /** Gives the target a config epoch above all that it has heard of, and tells which one it has. */
+    /** Raises the target's config epoch above all epochs that it knows, and returns the resulting epoch. */
     public Future<Long> raiseEpoch() {
         return ask(target, new RespWriter().command("CLUSTER", "BUMPEPOCH"), 1)
                 .map(String::strip)
@@ -141,21 +155,24 @@ public final class SlotSwitch {
                     OptionalLong epoch = EpochReply.parse(line.substring(1));
                     return epoch.isPresent()
                             ? Future.succeededFuture(epoch.getAsLong())
-                            : Future.failedFuture("the target refused a config epoch: " + line);
+                            : Future.failedFuture("the target refused CLUSTER BUMPEPOCH: " + line);
                 });
     }
 
-    /** Has the target queue what {@link #take} carries out. Its config epoch has to be above the node's ({@link #raiseEpoch}). */
+    /**
+     * Queues the target's transaction, which {@link #take} executes. The target's config epoch must be above the
+     * source's (see {@link #raiseEpoch}).
+     */
     public Future<Void> prepareToTake() {
         return accepted("the target", ask(target, taking, 4));
     }
 
-    /** Makes the target their owner; its clients' writes wait for {@link #resume}. */
+    /** Makes the target the owner of the slots. Its writes stay paused until {@link #resume}. */
     public Future<Void> take() {
         return execute("the target", target, 3);
     }
 
-    /** Has the node queue what {@link #give} carries out. */
+    /** Queues the source's transaction, which {@link #give} executes. */
     private Future<Void> prepareToGive() {
         RespWriter out = new RespWriter();
         out.command("MULTI");
@@ -166,35 +183,41 @@ public final class SlotSwitch {
 
     private Future<Void> queueAtNode(RespWriter commands, int count) {
         queuedAtNode += count;
-        return accepted("the node", ask(node, commands, count));
+        return accepted("the source", ask(node, commands, count));
     }
 
-    /** Has the node send clients to the target, as it was prepared to. */
+    /** Executes the source's queued transaction, so that the source redirects clients to the target. */
     public Future<Void> give() {
-        return execute("the node", node, queuedAtNode - 1);
+        return execute("the source", node, queuedAtNode - 1);
     }
 
     private Future<Void> execute(String who, NetSocket socket, int queued) {
         return accepted(who, ask(socket, new RespWriter().command("EXEC"), queued + 1));
     }
 
-    /** Has the node refuse the slots' clients; which node is theirs it hears from that one. */
+    /**
+     * Unassigns the slots on the source, so that it rejects commands for them. The source learns the new owner from the
+     * target's gossip.
+     */
     public Future<Void> drop() {
-        // It refuses this for slots that are nobody's already.
+        // DELSLOTS fails for slots that are already unassigned, which is the desired state.
         return accepted(
-                "the node",
+                "the source",
                 ask(node, new RespWriter().command(withSlots("CLUSTER", "DELSLOTS")), 1)
                         .map(answer -> answer.contains("already unassigned") ? "" : answer));
     }
 
-    /** Lets the target's clients write. */
+    /** Ends the target's write pause. */
     public Future<Void> resume() {
         RespWriter out = new RespWriter();
         out.command("CLIENT", "UNPAUSE");
         return ask(target, out, 1).mapEmpty();
     }
 
-    /** Has the target tell all others: a handshake carries the slots of who begins it. */
+    /**
+     * Makes the target announce its slots to these nodes. {@code CLUSTER MEET} does that, because a handshake carries
+     * the sender's slots.
+     */
     public Future<Void> announce(List<ClusterNodeLine> others) {
         if (others.isEmpty()) {
             return Future.succeededFuture();
@@ -225,7 +248,7 @@ public final class SlotSwitch {
 
     private static Future<Void> accepted(String who, Future<String> answers) {
         return answers.compose(text -> Dialogue.refusal(text)
-                .<Future<Void>>map(why -> Future.failedFuture(who + " refused: " + why))
+                .<Future<Void>>map(why -> Future.failedFuture(who + " refused the cutover: " + why))
                 .orElse(Future.succeededFuture()));
     }
 }

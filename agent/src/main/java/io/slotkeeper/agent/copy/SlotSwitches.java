@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Opens a {@link SlotSwitch} while its keys are still being copied: afterwards writes would wait for connections, handshakes and a command for
- * each slot. Nothing depends on that; a switch that is not ready is opened when it is needed. All on the agent's event loop.
+ * Opens a {@link SlotSwitch} ahead of time, while the keys are still being copied. Otherwise the write pause would also
+ * include the connections, the handshakes and one command for each slot. This is only an optimization: a cutover that
+ * is not prepared is opened on demand. Runs on the agent's event loop.
  */
 public final class SlotSwitches {
-    /** Longer than most copies, and shorter than a network takes to forget an idle connection. */
+    /** How long a prepared cutover is kept: longer than most copies, and shorter than the idle timeouts of networks. */
     private static final long KEPT_MILLIS = 10_000;
 
     private final Vertx vertx;
@@ -27,7 +28,7 @@ public final class SlotSwitches {
         this.options = options;
     }
 
-    /** These slots are likely to be the next that change their owner. */
+    /** Prepares the cutover of slots that are likely to change their owner next. */
     public void prepare(SlotSet slots, Endpoint target) {
         if (prepared.filter(next -> next.change().isOf(slots, target)).isEmpty()) {
             discard();
@@ -36,7 +37,7 @@ public final class SlotSwitches {
         }
     }
 
-    /** A switch whose two nodes have just answered; the caller closes it. */
+    /** Returns a cutover whose two nodes have just replied. The caller must close it. */
     public Future<SlotSwitch> open(SlotSet slots, Endpoint target) {
         boolean ready = prepared.filter(
                         next -> next.change().isOf(slots, target) && next.open().succeeded())
@@ -45,7 +46,7 @@ public final class SlotSwitches {
             discard();
             return create(slots, target).open();
         }
-        // Writes must not wait twice for a node that hangs.
+        // Do not retry after a timeout: paused writes must not wait twice for a hung node.
         return take().orElseThrow()
                 .confirm()
                 .recover(failure -> failure instanceof TimeoutException
@@ -53,7 +54,7 @@ public final class SlotSwitches {
                         : create(slots, target).open());
     }
 
-    /** A switch without its target; the caller closes it. */
+    /** Returns a cutover that is connected only to the source. The caller must close it. */
     public Future<SlotSwitch> openAlone(SlotSet slots, Endpoint target) {
         return create(slots, target).openAlone();
     }

@@ -4,13 +4,17 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveProblem;
 
-/** What a refusal of the node itself means. */
+/** Turns error replies of the source, which is the agent's own node, into failure messages. */
 final class SourceProblem {
     private SourceProblem() {}
 
-    /** What went wrong. What people have to decide begins with the code of a {@link MoveProblem}. */
+    /**
+     * Returns the failure message. It starts with a {@link MoveProblem} code if the operator has to intervene.
+     *
+     * @param what the refused action, as a verb phrase
+     */
     static String of(String what, String error) {
-        String text = "the node does not " + what + ": " + NodeReply.withoutArguments(error);
+        String text = "the source refused to " + what + ": " + NodeReply.withoutArguments(error);
         return CommandRefusal.isIn(error) ? MoveProblem.SOURCE_REFUSES.say(text) : text;
     }
 }

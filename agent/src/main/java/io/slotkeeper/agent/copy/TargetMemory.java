@@ -12,15 +12,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks a target how much memory it has left, the more often the less there is. Copies stop before the target evicts keys for them, or
- * refuses its clients' writes: both happen without an answer to who copies.
+ * Polls the target's free memory, more often as it shrinks. The copy must stop before the target evicts keys or refuses
+ * its clients' writes, and the copy's own replies reveal neither.
  *
- * <p>On a connection of its own, so that the answer does not stand behind the keys. All on the agent's event loop.
+ * <p>The monitor uses a dedicated connection, so that its replies do not queue behind the keys. Runs on the agent's
+ * event loop.
  */
 final class TargetMemory {
     private static final String NAME = "slotkeeper-memory-watch";
     private static final Buffer QUESTION = Dialogue.bufferOf(new RespWriter().command("INFO", "memory"));
-    /** Of what is left, one part in so many may be used before the next answer. */
+    /** At most 1/n of the free memory may be used before the next reply. */
     private static final long PARTS = 4;
 
     private static final long LEAST_STEP = 8 << 10;
@@ -31,14 +32,17 @@ final class TargetMemory {
     private final Consumer<String> failed;
     private final StringBuilder answer = new StringBuilder();
     private boolean asking;
-    /** Sent when the last question was asked, and when the one before. */
+    /** The number of bytes that had been sent at the last poll. The next field holds the same for the poll before. */
     private long askedBytes;
 
     private long askedBeforeBytes;
     private long step;
-    /** What was left by the last answer; empty when the target has no limit. */
+    /** The free memory according to the last reply; empty if the target has no limit. */
     private Optional<FreeMemory> left = Optional.empty();
-    /** What a byte that was sent takes at the target: values are compressed on their way. Much, until something has arrived. */
+    /**
+     * The bytes of target memory used for each byte sent. Values are compressed in transit, so the estimate starts high
+     * until it is measured.
+     */
     private double growth = 100;
 
     private boolean measured;
@@ -50,23 +54,26 @@ final class TargetMemory {
     }
 
     /**
-     * Begins to watch.
+     * Starts monitoring.
      *
-     * @param target a connection of its own
-     * @param answered hears that more may be sent
-     * @param failed hears why nothing more may be sent; once
+     * @param target a dedicated connection to the target
+     * @param answered called when more keys may be sent
+     * @param failed called once with the reason why no more keys may be sent
      */
     static Future<TargetMemory> begin(
             NetSocket target, Optional<Credentials> credentials, Runnable answered, Consumer<String> failed) {
         return Dialogue.named(target, credentials, NAME).map(in -> {
             TargetMemory memory = new TargetMemory(target, answered, failed);
             target.handler(memory::read);
-            target.closeHandler(end -> failed.accept("the connection that watches the target's memory broke"));
+            target.closeHandler(end -> failed.accept("the connection that monitors the target's memory was closed"));
             return memory;
         });
     }
 
-    /** Whether more may be sent now; if not, the next answer tells. */
+    /**
+     * Returns whether more keys may be sent now, and polls the target if a poll is due. After false, the caller must
+     * wait for the next reply.
+     */
     boolean mayTake(long sentBytes) {
         if (sentBytes - askedBytes >= step / 2) {
             ask(sentBytes);
@@ -74,32 +81,33 @@ final class TargetMemory {
         return sentBytes < answeredBytes() + step;
     }
 
-    /** Sent when the question was asked that has been answered last. */
+    /** Returns the number of bytes that had been sent at the last poll that has a reply. */
     private long answeredBytes() {
         return asking ? askedBeforeBytes : askedBytes;
     }
 
     /**
-     * Why one value must not be sent, whose size was not known when it was asked for. It takes its room twice: a server that has read a
-     * large argument makes a buffer for another one, and evicts keys for both.
+     * Returns why a value must not be sent, or empty if it fits. The size of a value is known only once its
+     * {@code DUMP} reply starts. A value needs twice its size: a server that has read a large argument allocates a
+     * buffer for another one, and evicts keys for both.
      */
     Optional<String> objection(long sentBytes, long length) {
         if (left.isEmpty()
                 || sentBytes - answeredBytes() + 2 * length <= left.get().bytes()) {
             return Optional.empty();
         }
-        return Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.say("a key of " + length
-                + " bytes needs twice that while it comes in, and the target has room for "
-                + left.get().bytes()
-                + "; with more " + left.get().consequence()));
+        return Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.say("a key of " + length + " bytes needs twice that much memory while it is transferred, but the target has room for only " + left.get().bytes() + " bytes; beyond that " + left.get().consequence()));
     }
 
-    /** Whether the target has a {@code maxmemory}. */
+    /** Returns whether the target has a {@code maxmemory}. */
     boolean isLimited() {
         return left.isPresent();
     }
 
-    /** Clients may have filled the target meanwhile. It also keeps the connection, which the server closes when it is quiet for long. */
+    /**
+     * Polls the target, because its clients may have used memory meanwhile. This also keeps the server from closing the
+     * idle connection.
+     */
     void look() {
         ask(askedBytes);
     }
@@ -117,9 +125,9 @@ final class TargetMemory {
         answer.append(chunk.toString(StandardCharsets.ISO_8859_1));
         int start = answer.indexOf("\r\n") + 2;
         if (Dialogue.isBusy(answer.toString())) {
-            failed.accept("the target runs a long script, or reads its data");
+            failed.accept("the target is running a long script (BUSY) or loading its data (LOADING)");
         } else if (answer.charAt(0) == '-') {
-            // Who may not ask is not told; the target's own refusals remain.
+            // INFO was refused, so the limit is unknown. The target's own OOM errors still stop the copy.
             take(Optional.empty());
         } else if (start > 1 && answer.length() >= start + Integer.parseInt(answer.substring(1, start - 2)) + 2) {
             take(FreeMemory.parse(answer.substring(start)));
@@ -141,9 +149,7 @@ final class TargetMemory {
         long next = (long) (leftBytes / (PARTS * growth));
         if (leftBytes == 0 || (measured && next < LEAST_STEP)) {
             failed.accept(
-                    MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has next to nothing left of its maxmemory of "
-                            + free.get().limit() + " bytes; with more keys "
-                            + free.get().consequence()));
+                    MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has almost reached its maxmemory of " + free.get().limit() + " bytes; with more keys " + free.get().consequence()));
         } else {
             step = Math.max(LEAST_STEP, Math.min(LONGEST_STEP, next));
             answered.run();

@@ -5,13 +5,13 @@ import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveProblem;
 import java.util.Set;
 
-/** What a target's refusal means. */
+/** Turns error replies of the target into failure messages. */
 final class TargetProblem {
     private static final Set<String> LOGIN_ERRORS = Set.of("NOAUTH", "WRONGPASS");
 
     private TargetProblem() {}
 
-    /** What went wrong. What people have to decide begins with the code of a {@link MoveProblem}. */
+    /** Returns the failure message. It starts with a {@link MoveProblem} code if the operator has to intervene. */
     static String of(String told) {
         String error = NodeReply.withoutArguments(told);
         String code = error.split(" ", 2)[0];
@@ -19,15 +19,15 @@ final class TargetProblem {
             return MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has no memory for more keys");
         }
         if (LOGIN_ERRORS.contains(code)) {
-            // The answer to a login may quote it.
-            return MoveProblem.TARGET_REFUSES.say("the target does not take keys (" + code + ")");
+            // Report only the code: the reply to a login may quote the credentials.
+            return MoveProblem.TARGET_REFUSES.say("the target does not accept keys (" + code + ")");
         }
         if (CommandRefusal.isIn(error)) {
-            return MoveProblem.TARGET_REFUSES.say("the target does not take keys (" + error + ")");
+            return MoveProblem.TARGET_REFUSES.say("the target does not accept keys (" + error + ")");
         }
         if (error.contains("invalid bulk length")) {
             return MoveProblem.TARGET_REFUSES.say(
-                    "a key is larger than the target's proto-max-bulk-len allows; raise that for the move");
+                    "a key is larger than the target's proto-max-bulk-len; raise that setting for the migration");
         }
         if (error.contains("Bad data format") || error.contains("payload version")) {
             return MoveProblem.TARGET_REFUSES.say("the target cannot read the keys (" + error + ")");
@@ -35,11 +35,10 @@ final class TargetProblem {
         return "the target refused: " + error;
     }
 
-    /** As {@link #of}, for a library of functions. */
+    /** Like {@link #of}, for an error reply to {@code FUNCTION LOAD}. */
     static String ofLibrary(String told) {
         return told.startsWith("ERR ") || told.startsWith("NOPERM ")
-                ? MoveProblem.TARGET_REFUSES.say("the target does not take a library of the source's functions ("
-                        + NodeReply.withoutArguments(told) + ")")
+                ? MoveProblem.TARGET_REFUSES.say("the target refused one of the source's function libraries (" + NodeReply.withoutArguments(told) + ")")
                 : of(told);
     }
 }

@@ -11,23 +11,23 @@ import io.vertx.core.net.NetSocket;
 import java.util.Optional;
 
 /**
- * The target's word that the keys of a copy are still there. It counts the ways in which it loses keys without telling anybody: those
- * counts must be the same when the copy ends as when it began.
+ * Verifies that the target has not silently lost copied keys. The target counts evictions and {@code CLUSTER FLUSHSLOT}
+ * calls. Both counters must have the same value at the end of the copy as at its start.
  */
 final class TargetReceipt {
-    /** Writes wait for the answer. */
+    /** The timeout of the final check. It is short because writes are paused meanwhile. */
     private static final int ASK_MILLIS = 100;
-    /** The same where nothing can be switched without it. */
+    /** The timeout if the target may evict keys, in which case the cutover cannot proceed without the check. */
     private static final int INSIST_MILLIS = 500;
 
     private final Vertx vertx;
     private final Losses before;
 
     /**
-     * What a target has counted.
+     * The target's counters of silent key losses.
      *
-     * @param evicted keys that it has evicted
-     * @param flushedSlots its statistics of Valkey's {@code CLUSTER FLUSHSLOT}, which change with every call
+     * @param evicted the number of evicted keys
+     * @param flushedSlots the command stats of Valkey's {@code CLUSTER FLUSHSLOT}, which change with every call
      */
     private record Losses(long evicted, String flushedSlots) {
         static RespWriter questions() {
@@ -44,17 +44,18 @@ final class TargetReceipt {
         this.before = before;
     }
 
-    /** Before the first key is sent. */
+    /** Reads the initial counters. Call it before the first key is sent. */
     static Future<TargetReceipt> open(Vertx vertx, NetSocket target) {
         return Dialogue.read(target, Losses.questions())
                 .map(answers -> new TargetReceipt(vertx, Losses.of(InfoReply.parse(answers))));
     }
 
     /**
-     * When the last key has arrived; the pump copies none afterwards.
+     * Compares the counters after the last key has arrived, and stops the pump.
      *
-     * @param mayEvict the target has a {@code maxmemory}
-     * @return where the target's history is; empty when one that cannot evict keys does not say so in time. Fails when keys may be gone
+     * @param mayEvict whether the target has a {@code maxmemory}
+     * @return the position in the target's replication history; empty if a target that cannot evict keys does not reply
+     *     in time. Fails if keys may have been lost
      */
     Future<Optional<HistoryPoint>> collect(KeyPump pump, boolean mayEvict) {
         Future<InfoReply> answers = pump.endWith(Losses.questions().command("INFO", "replication"));
@@ -62,18 +63,17 @@ final class TargetReceipt {
                 .compose(
                         this::read,
                         silent -> mayEvict
-                                ? Future.failedFuture("the target does not say whether it has evicted keys")
+                                ? Future.failedFuture("the target did not reply in time to the check for evicted keys")
                                 : Future.succeededFuture(Optional.empty()));
     }
 
     private Future<Optional<HistoryPoint>> read(InfoReply target) {
         Losses now = Losses.of(target);
         if (now.evicted() > before.evicted()) {
-            return Future.failedFuture(MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has evicted "
-                    + (now.evicted() - before.evicted()) + " keys while copies came in, and those may be among them"));
+            return Future.failedFuture(MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has evicted " + (now.evicted() - before.evicted()) + " keys during the copy, which may include copied keys"));
         }
         if (!now.equals(before)) {
-            return Future.failedFuture("the target has deleted the keys of a slot, or its statistics");
+            return Future.failedFuture("the target ran CLUSTER FLUSHSLOT or reset its stats during the copy");
         }
         return Future.succeededFuture(Optional.of(target.text("master_replid"))
                 .filter(history -> !history.isEmpty())

@@ -1,2 +1,5 @@
-/** Copies the keys of slots to another node while this one serves them. */
+/**
+ * The copy phase and the cutover of a slot migration. Keys are copied to the target while the source continues to serve
+ * them.
+ */
 package io.slotkeeper.agent.copy;

@@ -27,15 +27,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has the node move whole slots by itself, and ends that: {@code CLUSTER MIGRATESLOTS} and {@code CLUSTER GETSLOTMIGRATIONS} of Valkey 9.
- * Redis 8.4 has the target do it: see {@link SlotImport}.
+ * Starts and stops server-side (atomic) slot migrations, with {@code CLUSTER MIGRATESLOTS} and {@code CLUSTER
+ * GETSLOTMIGRATIONS} of Valkey 9. On Redis 8.4 the target drives the migration; see {@link SlotImport}.
  *
- * <p>A move ends without a trace when the connection between the two nodes is closed, unless the source has granted the slots to the
- * target by then. {@code CLUSTER CANCELSLOTMIGRATIONS} ends it even so: the source would take writes that the target, which may own the slots,
- * never hears of. So that is for moves that the target has refused.
+ * <p>Closing the connection between the two nodes aborts a migration cleanly, unless the source has already granted the
+ * slots to the target. {@code CLUSTER CANCELSLOTMIGRATIONS} aborts it even then. The source would then accept writes
+ * that never reach the target, although the target may own the slots. That command is therefore used only after the
+ * target has refused the migration.
  */
 public final class AtomicSlotsHandler {
-    /** Tells which of the ways to move slots the server knows: as the source, or as the target. */
+    /** Asks which kind of server-side migration the server supports: driven by the source, or driven by the target. */
     static final Request COMMAND = NodeRequests.of("COMMAND", "INFO", "cluster|migrateslots", "cluster|migration");
 
     private static final int AS_SOURCE = 0;
@@ -51,10 +52,15 @@ public final class AtomicSlotsHandler {
     private final NodeWatch node;
     private final NodeCommands marks;
     private final SlotImport imports;
-    /** How often moves were ended here. */
+    /**
+     * Counts the commands that have stopped a migration on this source. A start that overlaps such a command is
+     * abandoned.
+     */
     private long settled;
 
-    /** @param marks another connection to the same node, for what waits for its replicas */
+    /**
+     * @param marks a second connection to the same node, for commands that wait for its replicas
+     */
     public AtomicSlotsHandler(Vertx vertx, AgentOptions options, NodeWatch node, NodeCommands marks) {
         this.vertx = vertx;
         this.options = options;
@@ -63,12 +69,12 @@ public final class AtomicSlotsHandler {
         this.imports = new SlotImport(vertx, options, node);
     }
 
-    /** Whether a server that has answered {@link #COMMAND} so can move slots by itself. */
+    /** Returns whether a reply to {@link #COMMAND} shows support for server-side migration. */
     static boolean isAble(NodeReply known) {
         return knows(known, AS_SOURCE) || knows(known, AS_TARGET);
     }
 
-    /** Whether it does so as the target. */
+    /** Returns whether the target drives the migration, as on Redis 8.4. */
     private static boolean takesSlots(NodeReply known) {
         return knows(known, AS_TARGET);
     }
@@ -77,7 +83,7 @@ public final class AtomicSlotsHandler {
         return known.size() > way && known.element(way).size() > 0;
     }
 
-    /** One entry of what the server says of its moves; it remembers those that have ended. */
+    /** One entry of {@code CLUSTER GETSLOTMIGRATIONS}. The server also lists migrations that have ended. */
     private record Move(SlotSet slots, String state, String message) {
         private static final List<String> ENDS = List.of("success", "failed", "cancelled");
 
@@ -93,7 +99,7 @@ public final class AtomicSlotsHandler {
         }
     }
 
-    /** Begins a move unless it is under way, and waits for its end. */
+    /** Starts a migration unless it is already running, and waits for it to end. */
     public Future<Outcome> migrate(SlotOrder.MigrateSlots order, Permit permit) {
         NodeId target = order.target().id();
         if (self().equals(target)) {
@@ -125,23 +131,26 @@ public final class AtomicSlotsHandler {
         long until = System.nanoTime() + order.maxMillis() * 1_000_000;
         return moves(order.slots()).compose(moves -> {
             if (moves.stream().anyMatch(move -> !move.isOver())) {
-                return ended(order, keys, until);
+                return awaitEnd(order, keys, until);
             }
             return FunctionLibraries.bring(vertx, options, new ServingNode(node), order.target())
                     .compose(brought -> permit.demanded())
                     .compose(permitted -> settled == before
                             ? node.run(begin(order.slots(), order.target().id()))
-                            : Future.succeededFuture(NodeReply.error("the move was ended before it began")))
-                    .compose(reply -> reply.isError() ? refused(order, keys, reply) : ended(order, keys, until));
+                            : Future.succeededFuture(NodeReply.error("the migration was cancelled before it started")))
+                    .compose(reply -> reply.isError() ? refused(order, keys, reply) : awaitEnd(order, keys, until));
         });
     }
 
-    /** The move of an earlier order may have come to its end since the node was last asked who owns the slots. */
+    /**
+     * Handles a refused start. The migration of an earlier command may have completed since the slot owners were last
+     * read.
+     */
     private Future<Outcome> refused(SlotOrder.MigrateSlots order, long keys, NodeReply refusal) {
         return node.refresh()
                 .map(read -> owns(order.target().id(), order.slots())
                         ? figures(keys, 0)
-                        : Outcome.failed("the node refused to move slots by itself: " + refusal.error()));
+                        : Outcome.failed("the source refused the server-side slot migration: " + refusal.error()));
     }
 
     private static Request begin(SlotSet slots, NodeId target) {
@@ -154,18 +163,18 @@ public final class AtomicSlotsHandler {
         return NodeRequests.of("CLUSTER", words);
     }
 
-    private Future<Outcome> ended(SlotOrder.MigrateSlots order, long keys, long until) {
+    private Future<Outcome> awaitEnd(SlotOrder.MigrateSlots order, long keys, long until) {
         return moves(order.slots()).compose(moves -> {
             if (moves.stream().allMatch(Move::isOver)) {
                 return node.refresh()
                         .map(read -> owns(order.target().id(), order.slots())
                                 ? figures(keys, 0)
                                 : Outcome.failed(
-                                        "the move has ended without the target owning the slots" + reason(moves)));
+                                        "the server-side slot migration has ended, but the target does not own the slots" + reason(moves)));
             }
             return System.nanoTime() - until > 0
                     ? Future.succeededFuture(figures(keys, 1))
-                    : vertx.timer(POLL_MILLIS).compose(tick -> ended(order, keys, until));
+                    : vertx.timer(POLL_MILLIS).compose(tick -> awaitEnd(order, keys, until));
         });
     }
 
@@ -182,7 +191,7 @@ public final class AtomicSlotsHandler {
         return Outcome.DONE.with(new MoveFigures(keys, 0, left, 0).toMap()).read();
     }
 
-    /** Those that have to do with some of the slots. */
+    /** Returns the migrations that involve any of the slots. */
     private Future<List<Move>> moves(SlotSet slots) {
         return new ServingNode(node).run(MOVES).map(reply -> {
             List<Move> moves = new ArrayList<>();
@@ -196,7 +205,7 @@ public final class AtomicSlotsHandler {
         });
     }
 
-    /** Whether a node owns the slots, by what this one knows. */
+    /** Returns whether a node owns the slots, according to the local node's {@code CLUSTER NODES}. */
     private boolean owns(NodeId owner, SlotSet slots) {
         return node.clusterNodes()
                 .flatMap(nodes -> nodes.node(owner))
@@ -205,7 +214,10 @@ public final class AtomicSlotsHandler {
                 .isPresent();
     }
 
-    /** Ends the move at the node's own end; a node that has none only says what it has heard. */
+    /**
+     * Stops the migration on the local node, and reports whether the target owns the slots. A node that is neither the
+     * source nor the target only reports its view.
+     */
     public Future<Outcome> settle(SlotOrder.SettleSlots order, Permit permit) {
         long until = System.nanoTime() + LONGEST_SETTLE_NANOS;
         if (self().equals(order.target())) {
@@ -218,14 +230,17 @@ public final class AtomicSlotsHandler {
                     .compose(refused -> refused ? cancel(order.slots()) : closeLinks())
                     .compose(ended -> given(order, until));
         }
-        return node.refresh().map(read -> taken(order));
+        return node.refresh().map(read -> ownershipOutcome(order));
     }
 
     private NodeId self() {
         return node.state().view().map(NodeView::id).orElseThrow();
     }
 
-    /** A target that takes slots by itself begins again and again, also when its agent is gone: then it is told from here. */
+    /**
+     * Cancels the import on the target from the source's side. A target that drives the migration retries forever, even
+     * if its agent is down.
+     */
     private Future<Boolean> refusedAtTarget(SlotOrder.SettleSlots order) {
         return new ServingNode(node)
                 .run(COMMAND)
@@ -236,7 +251,10 @@ public final class AtomicSlotsHandler {
         return node.run(CANCEL).compose(cancelled -> SlotImport.cancel(node, slots));
     }
 
-    /** A server that has marked a slot by hand takes none otherwise. While it takes some, it lets none be marked. */
+    /**
+     * Makes the target refuse the migration by setting one slot to IMPORTING. A server with such a slot accepts no
+     * server-side import. It also rejects the state while an import is running, so this method retries.
+     */
     private Future<Outcome> refuse(SlotOrder.SettleSlots order, long until) {
         Request mark = SlotCommands.mark(SlotMark.Kind.IMPORTING, order.slots().first(), order.source());
         return closeLinks()
@@ -245,15 +263,18 @@ public final class AtomicSlotsHandler {
                 .compose(marked -> node.refresh().map(read -> marked))
                 .compose(marked -> {
                     if (!marked.isError() || owns(order.target(), order.slots())) {
-                        return Future.succeededFuture(taken(order));
+                        return Future.succeededFuture(ownershipOutcome(order));
                     }
                     return System.nanoTime() - until > 0
-                            ? Future.succeededFuture(Outcome.failed("the node takes slots still: " + marked.error()))
+                            ? Future.succeededFuture(Outcome.failed("the target is still importing slots: " + marked.error()))
                             : vertx.timer(POLL_MILLIS).compose(tick -> refuse(order, until));
                 });
     }
 
-    /** All of them: it cannot be seen which connection belongs to which slots. Other moves are begun again. */
+    /**
+     * Closes all migration links, because {@code CLIENT LIST} does not show which slots a link belongs to. Other
+     * migrations are restarted.
+     */
     private Future<Void> closeLinks() {
         return new ServingNode(node).run(NodeRequests.of("CLIENT", "LIST")).compose(clients -> {
             List<Request> kills = MigrationLinks.clientIds(clients.text()).stream()
@@ -266,11 +287,10 @@ public final class AtomicSlotsHandler {
     private Future<Outcome> given(SlotOrder.SettleSlots order, long until) {
         return underWay(order.slots()).compose(state -> {
             if (state.isEmpty()) {
-                return node.refresh().map(read -> taken(order));
+                return node.refresh().map(read -> ownershipOutcome(order));
             }
             return System.nanoTime() - until > 0
-                    ? Future.succeededFuture(Outcome.failed("slots " + order.slots() + " are given away (" + state.get()
-                            + "), and the target has not said that it has them"))
+                    ? Future.succeededFuture(Outcome.failed("the source is handing over slots " + order.slots() + " (state " + state.get() + "), but the target has not confirmed that it owns them"))
                     : vertx.timer(POLL_MILLIS).compose(tick -> given(order, until));
         });
     }
@@ -283,7 +303,7 @@ public final class AtomicSlotsHandler {
                 .orElseGet(() -> SlotImport.givenAway(node, slots)));
     }
 
-    private Outcome taken(SlotOrder.SettleSlots order) {
+    private Outcome ownershipOutcome(SlotOrder.SettleSlots order) {
         long taken = owns(order.target(), order.slots()) ? 1 : 0;
         return Outcome.DONE.with(Map.of(SlotOrder.SettleSlots.TAKEN, taken)).read();
     }

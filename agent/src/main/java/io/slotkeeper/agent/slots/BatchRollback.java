@@ -20,18 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Undoes a failed {@code MIGRATE}: the source still has the keys, and the target may have copies or receive them later.
+ * Undoes a failed {@code MIGRATE}. The source still has the keys, and the target may have copies or receive them later.
  *
  * <pre>
- * source   pauses writes right after the failure     a client that deleted a key now would be redirected to its copy
- * gate     is fenced                                 nothing of the failed call arrives afterwards
- * target   WATCH the copies
- * source   still has the keys?                       then no client was redirected for them before the WATCH
- * target   MULTI, DEL, EXEC                          aborts if a client has written one since, however late it runs
+ * where    step                                   reason
+ * source   pause writes right after the failure   a client that deleted a key now would be redirected to its copy
+ * gate     fence older connections                nothing from the failed call arrives afterwards
+ * target   WATCH the copies                       detects any later write to them
+ * source   check that it still has the keys       if so, no client was redirected for them before the WATCH
+ * target   MULTI, DEL, EXEC                       aborts if a client has written a key since, however late it runs
  * </pre>
  *
- * <p>The deletion is safe without the pause. The pause is never lifted by {@code CLIENT UNPAUSE}, which would also end the pause of a
- * switchover: it is short, and renewed while needed. Runs on the agent's event loop.
+ * <p>The deletion is safe without the pause. The pause is short, and is renewed while needed. It is never lifted by
+ * {@code CLIENT UNPAUSE}, which would also end the pause of a switchover. Runs on the agent's event loop.
  */
 final class BatchRollback {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRollback.class);
@@ -39,7 +40,7 @@ final class BatchRollback {
     static final long PAUSE_MILLIS = 300;
     private static final long RENEW_MILLIS = 100;
 
-    /** The source's other slots must not wait longer for an unresponsive target. */
+    /** Limits the pause, because it also blocks writes to the source's other slots while the target is unresponsive. */
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
     private static final int TRAILING_PROBES = 3;
@@ -61,9 +62,10 @@ final class BatchRollback {
     }
 
     /**
-     * Commands to pipeline behind a {@code MIGRATE}, so that they run before those of any client. They pause writes only if it left keys
-     * behind: reading a key that has moved is answered with {@code ASK}, which aborts the transaction. A timeout leaves the last keys;
-     * several are probed because clients may have deleted some.
+     * Returns commands to pipeline behind a {@code MIGRATE}, so that they run before any client's commands. They pause
+     * writes only if the {@code MIGRATE} left keys behind: reading a key that has moved returns {@code ASK}, which
+     * aborts the transaction. A timeout leaves the last keys behind. Several keys are probed because clients may have
+     * deleted some.
      */
     static List<Request> pauseIfLeft(List<Buffer> keys) {
         return IntStream.range(0, keys.size())
@@ -91,7 +93,7 @@ final class BatchRollback {
         return Retry.until(this::nextSlot, Future::succeededFuture).mapEmpty();
     }
 
-    /** Returns a value when no slot is left. */
+    /** Rolls back one slot. Returns a value when no slot is left. */
     private Future<Optional<Boolean>> nextSlot() {
         return failed.pendingSlot(slots)
                 .map(slot -> fence(slot).compose(fenced -> clean(slot)).map(Optional.<Boolean>empty()))

@@ -1,9 +1,10 @@
 package io.slotkeeper.agent.slots;
 
 /**
- * How much one {@code MIGRATE} moves, so that the node is not blocked for longer than it may be: a fixed number of keys, and so
- * many bytes as the time allows that earlier ones took. Never less than {@link #LEAST_BYTES}: the way to the target and its
- * replica takes its time whatever is sent, and small batches only take it more often.
+ * Adapts the size of a {@code MIGRATE} batch so that the node is not blocked for longer than allowed. The key limit is
+ * fixed, and the byte limit follows the duration of earlier batches. The byte limit never drops below
+ * {@link #LEAST_BYTES}: every batch pays for the round trip to the target and its replica, and smaller batches only pay
+ * more often.
  */
 public final class BatchSize {
     static final int MOST_KEYS = 500;
@@ -14,15 +15,17 @@ public final class BatchSize {
 
     private long bytes = FIRST_BYTES;
 
-    /** Memory that the keys of one batch may take; a single key may take more. */
+    /** Returns the memory limit for the keys of one batch. A single key may exceed it. */
     public long bytes() {
         return bytes;
     }
 
     /**
-     * A batch was moved. One that was far from full says nothing about larger ones.
+     * Adjusts the limit after a batch has been moved. A batch that was less than half full is ignored, because it does
+     * not predict larger batches.
      *
-     * @param boundMicros the longest that it may take; a quarter is aimed at, since clients wait for a batch in turn
+     * @param boundMicros the maximum duration of a batch; the goal is a quarter of it, because clients queue up behind
+     *     a batch
      */
     public void took(long movedBytes, long micros, long boundMicros) {
         if (movedBytes < bytes / 2) {

@@ -9,7 +9,10 @@ import io.slotkeeper.core.protocol.SlotOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
-/** Ends the node's claim to slots of another node. Its keys stay, which they would not if it heard of the owner first. */
+/**
+ * Withdraws the node's claim to slots that belong to another node. The node keeps its keys, whereas it would delete
+ * them if it first learned of the owner by gossip.
+ */
 public final class DisownSlotsHandler implements OrderHandler<SlotOrder.DisownSlots> {
     private final WatchedNode node;
 

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What failed {@code MIGRATE} calls may have left on the target. Kept from one command to the next. */
+/**
+ * Records what failed {@code MIGRATE} calls may have left on the target. The state is kept from one command to the
+ * next.
+ */
 final class FailedBatches {
     private final Set<Buffer> timedOut = new HashSet<>();
 
@@ -26,14 +29,14 @@ final class FailedBatches {
     /** By slot: one key of a call that may still be in transit. */
     private final Map<Integer, Buffer> toFence = new HashMap<>();
 
-    /** The call for these keys of one slot got no complete reply. */
+    /** Records that the call for these keys, all of one slot, got no complete reply. */
     void interrupted(List<Buffer> keys) {
         timedOut.addAll(keys);
         Buffer shortest = Collections.min(keys, Comparator.comparingInt(Buffer::length));
         toFence.put(slotOf(shortest), shortest);
     }
 
-    /** The target may hold copies of these keys that the source has not deleted. */
+    /** Records that the target may hold copies of these keys while the source still has them. */
     void mayBeStale(List<Buffer> keys) {
         unconfirmed.addAll(keys);
         keys.forEach(key ->
@@ -45,7 +48,7 @@ final class FailedBatches {
         keys.forEach(unconfirmed::remove);
     }
 
-    /** The source has no more keys of these slots. */
+    /** Forgets the keys of these slots. Call it when the source has no keys left in them. */
     void forget(SlotSet slots) {
         timedOut.removeIf(key -> slots.contains(slotOf(key)));
         unconfirmed.removeIf(key -> slots.contains(slotOf(key)));
@@ -59,7 +62,7 @@ final class FailedBatches {
         return unconfirmed.contains(key);
     }
 
-    /** One of the slots that needs a cleanup; empty if none does. */
+    /** Returns one of the slots that needs a cleanup, or empty if none does. */
     Optional<Integer> pendingSlot(SlotSet slots) {
         return Stream.concat(toFence.keySet().stream(), toClean.keySet().stream())
                 .filter(slots::contains)

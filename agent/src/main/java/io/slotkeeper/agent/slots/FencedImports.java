@@ -8,7 +8,10 @@ import io.slotkeeper.core.slot.SlotSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the marks of imported slots from the node when they {@linkplain ImportExpiry expire}. A move that goes on marks them anew. All on the agent's event loop. */
+/**
+ * Clears the IMPORTING state of a fenced node's slots when that state {@linkplain ImportExpiry expires}. A migration
+ * that is still running sets the state again. Runs on the agent's event loop.
+ */
 public final class FencedImports {
     private static final Logger LOG = LoggerFactory.getLogger(FencedImports.class);
 
@@ -19,7 +22,7 @@ public final class FencedImports {
         this.node = node;
     }
 
-    /** The node's state may have changed; comes with every probe. */
+    /** Checks for expired imports. Called after every probe of the node. */
     public void stateRead(NodeState state) {
         if (expiry.isDue(state.view(), System.nanoTime())) {
             node.clusterNodes()
@@ -29,10 +32,13 @@ public final class FencedImports {
         }
     }
 
-    /** {@code SETSLOT … STABLE} would wait for replicas that are out of reach. Gossip gives the slots their owner back. */
+    /**
+     * Uses {@code DELSLOTS}, because {@code SETSLOT … STABLE} would wait for unreachable replicas. Gossip restores the
+     * owner of the slots.
+     */
     private void unmark(SlotSet slots) {
-        LOG.info("The node stays fenced, so it is told to stop importing slots {}", slots);
+        LOG.info("The node is still fenced; clearing the IMPORTING state of slots {}", slots);
         node.runAndRead(SlotCommands.unassign(slots))
-                .onFailure(e -> LOG.debug("The marks may be left; it is tried again", e));
+                .onFailure(e -> LOG.debug("Could not clear the IMPORTING state; will retry", e));
     }
 }

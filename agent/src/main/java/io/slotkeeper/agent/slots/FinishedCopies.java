@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the targets of the last copies were in their histories when they had all keys: what a new leader does not know. */
+/**
+ * Remembers, for the most recent copies, the position in the target's replication history at which the target had all
+ * keys. A new leader may not know these positions.
+ */
 public final class FinishedCopies {
     private static final int MOST = 64;
 
@@ -19,7 +22,7 @@ public final class FinishedCopies {
         }
     };
 
-    /** A copy begins; what was known of an earlier one of these slots counts no more. */
+    /** Forgets all earlier copies that overlap these slots. Call it when a new copy starts. */
     public void forget(SlotSet slots) {
         points.keySet().removeIf(slots::intersects);
     }
@@ -28,15 +31,19 @@ public final class FinishedCopies {
         points.put(slots, reached);
     }
 
-    /** The target has lost keys. No place in its history proves anything from now on, whoever names one. */
+    /**
+     * Records that the target has lost keys. From then on no position in its history proves that it has all keys, not
+     * even one from the leader.
+     */
     void lost(SlotSet slots) {
         points.put(slots, HistoryPoint.NOWHERE);
     }
 
     /**
-     * Where the target had all keys.
+     * Returns the position at which the target had all keys, or {@link HistoryPoint#NOWHERE} if no valid position is
+     * known.
      *
-     * @param told what the leader knows
+     * @param told the position that the leader knows
      */
     HistoryPoint of(SlotSet slots, Optional<HistoryPoint> told) {
         Optional<HistoryPoint> own = Optional.ofNullable(points.get(slots));

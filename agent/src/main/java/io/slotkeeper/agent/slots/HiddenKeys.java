@@ -17,16 +17,23 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Redis 8.4 counts no key of a slot that it neither owns nor imports, and a move would delete such keys as copies. So each of those slots is marked
- * for the moment of its count. The mark names the node itself, which it knows whomever it has forgotten. No transaction: a full server may refuse one.
+ * Counts keys on servers that hide them. Redis 8.4 counts no keys in a slot that it neither owns nor imports, and a
+ * migration would later delete such keys as stale copies. Each such slot is therefore set to IMPORTING just for its
+ * count.
+ *
+ * <p>The IMPORTING state names the node itself as the source, because the node may have forgotten any other node. No
+ * transaction is used, because a server at its {@code maxmemory} may refuse transactions.
  */
 final class HiddenKeys {
-    /** SETSLOT, COUNTKEYSINSLOT, SETSLOT. */
+    /** The number of commands for each hidden slot: SETSLOT, COUNTKEYSINSLOT, SETSLOT. */
     private static final int STEPS = 3;
 
     private HiddenKeys() {}
 
-    /** Whether the node is such a server. Asked by a command that no agent works without, so that a missing right cannot pass for a no. */
+    /**
+     * Returns whether the node hides keys. It uses {@code INFO}, which every agent needs anyway, so that a missing
+     * permission cannot be mistaken for "no".
+     */
     static Future<Boolean> areHiddenBy(NodeCommands node) {
         return new ServingNode(node).run(NodeRequests.INFO_SERVER).compose(reply -> {
             if (reply.isError()) {
@@ -36,7 +43,10 @@ final class HiddenKeys {
         });
     }
 
-    /** A reply for each slot, in no order: the number of its keys, or why they cannot be seen. */
+    /**
+     * Returns one reply for each slot, in no particular order: the number of its keys, or the error that keeps them
+     * hidden.
+     */
     static Future<List<NodeReply>> count(NodeCommands node, SlotSet slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
             if (reply.isError()) {
@@ -56,8 +66,8 @@ final class HiddenKeys {
     }
 
     /**
-     * Fails unless the node still owns or imports all of these. It drops the marks that name a node which it forgets, and to have found no key
-     * since then says nothing.
+     * Fails unless the node still owns or imports all of these slots. A node drops the IMPORTING state when it forgets
+     * the source node, and a count of zero proves nothing after that.
      */
     static Future<Void> requireShown(NodeCommands node, SlotSet slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
@@ -68,7 +78,7 @@ final class HiddenKeys {
             SlotSet hidden = slots.minus(self.slots()).minus(self.imports());
             return hidden.isEmpty()
                     ? Future.succeededFuture()
-                    : Future.failedFuture("slots " + hidden + " lost their marks while their keys were looked for");
+                    : Future.failedFuture("slots " + hidden + " lost their IMPORTING state while their keys were being checked");
         });
     }
 

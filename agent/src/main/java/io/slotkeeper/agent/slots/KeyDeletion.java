@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Deletes the keys of slots that the node imports, a few at a time, so that it serves its clients in between. Steps follow each other without a
- * future around the rest: there may be very many. All on the agent's event loop.
+ * Deletes the keys of slots that the node imports, in small batches so that the node serves its clients in between. The
+ * steps are chained by callbacks instead of nested futures, because there may be very many. Runs on the agent's event
+ * loop.
  */
 final class KeyDeletion {
-    /** Clients wait for a third of a millisecond, and the replicas take twice that. */
+    /** A batch of this size blocks clients for about a third of a millisecond, and replicas for twice as long. */
     private static final int KEYS_AT_ONCE = 96;
 
     private static final Request ASKING = NodeRequests.of("ASKING");
@@ -25,7 +26,7 @@ final class KeyDeletion {
     private final long untilNanos;
     private final Promise<Boolean> end = Promise.promise();
 
-    /** Deletes keys that are listed slot by slot. */
+    /** Deletes one batch of keys, which are grouped by slot. */
     interface Eraser {
         Future<?> erase(List<List<NodeReply>> slots);
     }
@@ -37,15 +38,17 @@ final class KeyDeletion {
     }
 
     /**
-     * Tells whether it came to the last slot within the time. Only another count tells whether no key is left.
+     * Deletes the keys, and returns whether the last slot was reached before the deadline. Only a new count proves that
+     * no key is left.
      *
-     * @param untilNanos no step begins later, not even the first: another order may have overtaken this one, and new copies may be there
+     * @param untilNanos no step starts after this deadline, not even the first: a newer command may have created new
+     *     copies by then
      */
     static Future<Boolean> run(NodeCommands node, List<Holding> slots, long untilNanos) {
         return run(node, names -> unlink(node, names), slots, untilNanos);
     }
 
-    /** The same where the node that lists the keys cannot delete them itself. */
+    /** Deletes the keys with a custom deleter, for a node that can list its keys but cannot delete them itself. */
     static Future<Boolean> run(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
         KeyDeletion deletion = new KeyDeletion(holder, eraser, slots, untilNanos);
         deletion.goOn();
@@ -66,8 +69,8 @@ final class KeyDeletion {
     }
 
     /**
-     * Deletes the keys of each slot at once. A node that imports a slot refuses that when it misses one of them, and it takes a key for
-     * missing that has expired and is still there: then they are deleted one by one.
+     * Deletes the keys of each slot with one {@code UNLINK}. A node that imports a slot refuses a multi-key command if
+     * one key is missing, and it treats an expired key as missing. In that case the keys are deleted one by one.
      */
     private static Future<?> unlink(NodeCommands node, List<List<NodeReply>> slots) {
         List<Request> together = new ArrayList<>();

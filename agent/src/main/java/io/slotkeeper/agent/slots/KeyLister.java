@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lists the keys of some slots while they leave a node, a few at a time. A node names only the first keys of a slot, so those of one step must be on
- * their way out before the next. Only another count tells whether no key is left. All on the agent's event loop.
+ * Lists the keys of some slots in small batches while the keys are being removed from a node. {@code CLUSTER
+ * GETKEYSINSLOT} has no cursor, so each batch must be on its way out before the next one is listed. Only a new count
+ * proves that no key is left. Runs on the agent's event loop.
  */
 final class KeyLister {
-    /** Names pass through the agent's small heap, and nobody knows how long they are before the first have come. */
+    /** The first batch is small, because the agent's heap is small and the length of the names is not known yet. */
     private static final int FIRST_KEYS = 16;
 
     private static final int BYTES_AT_ONCE = 1 << 20;
@@ -27,9 +28,9 @@ final class KeyLister {
     private final int mostKeys;
     private int keysAtOnce = FIRST_KEYS;
 
-    /** A slot and how many keys it holds. */
+    /** A slot and its number of keys. */
     record Holding(int slot, long keys) {
-        /** Those that hold any, by the answers to {@link SlotCommands#count}. */
+        /** Returns the slots that have keys, given the replies to {@link SlotCommands#count}. */
         static List<Holding> of(SlotSet slots, List<NodeReply> counts) {
             requireAllowed(counts);
             int[] all = slots.stream().toArray();
@@ -40,28 +41,30 @@ final class KeyLister {
         }
     }
 
-    /** @param mostKeys in one step */
+    /**
+     * @param mostKeys the maximum number of keys in one batch
+     */
     KeyLister(NodeCommands node, List<Holding> slots, int mostKeys) {
         this.node = node;
         this.left = new ArrayDeque<>(slots);
         this.mostKeys = mostKeys;
     }
 
-    /** Throws if the server has disabled or denied a command. That reply must not pass for "no keys". */
+    /** Throws if the server has disabled or denied a command. Such a reply must not be mistaken for "no keys". */
     static void requireAllowed(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (CommandRefusal.isIn(reply.error())) {
-                throw new IllegalStateException("the node refused: " + reply.error());
+                throw new IllegalStateException("the node refused a command: " + reply.error());
             }
         }
     }
 
-    /** Only between two steps. */
+    /** Returns whether slots are left. The result is valid only while no call of {@link #next} is pending. */
     boolean hasNext() {
         return !left.isEmpty();
     }
 
-    /** Some names, in a list for each slot that has any. */
+    /** Returns the next batch of names, with one list for each slot that has any. */
     Future<List<List<NodeReply>>> next() {
         List<Holding> asked = new ArrayList<>();
         List<Request> lists = new ArrayList<>();

@@ -25,21 +25,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run through the slots of a command, by {@code MIGRATE}, one batch at a time. It never sends {@code REPLACE}: a call that timed out may
- * still reach the target after clients have written the key there. A failed batch is undone by {@link BatchRollback}.
+ * Moves the keys of one command's slots with {@code MIGRATE}, one batch at a time. It never sends {@code REPLACE}: a
+ * call that timed out may still reach the target after clients have written the key there. {@link BatchRollback} undoes
+ * a failed batch.
  *
- * <p>A key that already exists on the target goes alone, so that the gate's verdict is about that key. A big key goes alone too, with all the
- * time that it needs: the node is blocked meanwhile, so it is excused from answering. Runs on the agent's event loop.
+ * <p>A key that already exists on the target is sent alone, so that the gate's verdict applies to exactly that key. A
+ * big key is also sent alone, with a timeout that matches its size. The node is blocked meanwhile, so the agent
+ * tolerates its unresponsiveness for that long. Runs on the agent's event loop.
  */
 final class KeyMover {
     private static final Logger LOG = LoggerFactory.getLogger(KeyMover.class);
 
-    /** Long before a blocked node would be taken for a hung one. */
+    /** The {@code MIGRATE} timeout. It is well below the time after which a blocked node counts as hung. */
     private static final long TIMEOUT_MILLIS = 400;
 
     private static final long LEAST_BIG_KEY_MILLIS = 2_000;
 
-    /** Serializing, sending, restoring and replicating together are faster than this. */
+    /** A lower bound for the combined speed of serializing, sending, restoring and replicating a value. */
     private static final long BYTES_PER_MILLI = 5_000;
 
     private final Vertx vertx;
@@ -57,10 +59,10 @@ final class KeyMover {
     private final Deque<Found> found = new ArrayDeque<>();
     private final long startNanos = System.nanoTime();
     private String problem = "";
-    /** Keys that were sent away. */
+    /** The number of keys that were sent. */
     private long sent;
 
-    /** Of these, the ones that have arrived. */
+    /** The number of sent keys that the target has acknowledged. */
     private long moved;
 
     private long movedBytes;
@@ -68,9 +70,9 @@ final class KeyMover {
     private long longestMicros;
 
     /**
-     * Keys of one slot that are to be moved.
+     * Keys of one slot that are waiting to be moved.
      *
-     * @param onTarget the target already had a key of that name
+     * @param onTarget whether the target already had a key of that name
      */
     private record Found(List<WeighedKey> keys, boolean onTarget) {
         List<Buffer> names() {
@@ -83,9 +85,9 @@ final class KeyMover {
     }
 
     /**
-     * The node, and what is known of it from one order to the next.
+     * The source node, and the state that is kept from one command to the next.
      *
-     * @param watch is told when the node will be silent for long
+     * @param watch is notified before the node is blocked for a long time
      */
     record Source(
             Vertx vertx,
@@ -109,14 +111,17 @@ final class KeyMover {
         this.rollback = new BatchRollback(vertx, node, target, failed, order.slots());
     }
 
-    /** Completes with what went wrong, empty when nothing did. Fails when the node is lost. */
+    /**
+     * Completes with the error message, or with an empty string on success. Fails if the connection to the node is
+     * lost.
+     */
     Future<String> run() {
         return Retry.until(this::step, Future::succeededFuture)
                 .recover(failure -> Outcome.givenUp(failure).map(Outcome::text))
                 .onComplete(ended -> target.close());
     }
 
-    /** Returns a value when the run is over. */
+    /** Runs one step. Returns a value when the run has ended. */
     private Future<Optional<String>> step() {
         if (!problem.isEmpty()) {
             return Future.succeededFuture(Optional.of(problem));
@@ -130,14 +135,17 @@ final class KeyMover {
     }
 
     private boolean isOver() {
-        // A slow node gets on too.
+        // At least one batch is always sent, so that a slow node makes progress too.
         boolean late =
                 sent > 0 && System.nanoTime() - startNanos >= order.limits().maxMillis() * 1_000_000;
         boolean enough = order.limits().maxKeys() > 0 && sent >= order.limits().maxKeys();
         return late || enough || permit.refusal().isPresent();
     }
 
-    /** Whatever the leader expects: it has had only the first keys of each slot weighed. */
+    /**
+     * Returns whether a key must be sent alone. This can be true even if the leader expects no big keys, because its
+     * scan measured only the first keys of each slot.
+     */
     private boolean isBig(WeighedKey key) {
         long ordered = order.limits().bigKeyBytes();
         return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (ordered > 0 && key.bytes() > ordered);
@@ -200,7 +208,8 @@ final class KeyMover {
         if (batch.onTarget()) {
             return Future.succeededFuture();
         }
-        // A target that refuses keys may do so for minutes. Clients get their turn before the next attempt.
+        // A target may refuse keys for minutes. Wait, so that clients can write before the next attempt pauses them
+        // again.
         return rollback.runPaused()
                 .transform(ended -> interrupted
                         ? Future.<Void>succeededFuture()

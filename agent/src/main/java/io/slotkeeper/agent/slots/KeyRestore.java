@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Sends the owner of slots what it has lost of their keys, a batch at a time: {@code PTTL} there, {@code MIGRATE … COPY} here, which
- * overwrites nothing. How far it has come counts only as long as its connections last: an owner that restarts may lose keys again. All on the
- * agent's event loop.
+ * Sends the new owner of some slots the keys that it has lost, one batch at a time. {@code PTTL} on the owner finds the
+ * missing keys, and {@code MIGRATE … COPY} on the local node sends them without overwriting anything. The progress is
+ * valid only as long as the connections last, because an owner that restarts may lose keys again. Runs on the agent's
+ * event loop.
  */
 final class KeyRestore {
     private static final long TIMEOUT_MILLIS = 1000;
@@ -32,9 +33,9 @@ final class KeyRestore {
     private final MigrateCommand migrate;
     private final HeldKeys held;
     private final MissingKeys missing;
-    /** Slots whose keys are still to be listed. */
+    /** The slots whose keys have not been listed yet. */
     private SlotSet unlisted;
-    /** All that are or were. */
+    /** All slots that need to be listed, including those that are already done. */
     private SlotSet listed = SlotSet.empty();
 
     private Future<Integer> turn = Future.succeededFuture();
@@ -54,10 +55,10 @@ final class KeyRestore {
     }
 
     /**
-     * Finds out whether the owner may have lost keys, and sends none.
+     * Determines whether the owner may have lost keys, without sending any.
      *
-     * @param copied where its history was when it had all of them
-     * @return how many slots are to be looked at
+     * @param copied the position in the owner's replication history at which it had all keys
+     * @return the number of slots that must be checked
      */
     Future<Integer> begin(HistoryPoint copied) {
         turn = missing.open()
@@ -72,7 +73,10 @@ final class KeyRestore {
         return turn;
     }
 
-    /** They get no mark, which Valkey could take for a reason to claim them. Where keys are hidden, a count says nothing. */
+    /**
+     * Returns the slots in which the local node has no keys. These are never set to IMPORTING, because Valkey might
+     * then claim them. The result is empty on servers that hide keys, where a count of zero proves nothing.
+     */
     private Future<SlotSet> withoutCopies() {
         int[] all = slots.stream().toArray();
         return HiddenKeys.areHiddenBy(node)
@@ -86,9 +90,9 @@ final class KeyRestore {
     }
 
     /**
-     * Goes on for a while, and for one batch at least. Who asks while that is under way gets the same answer.
+     * Restores keys for the given time, and at least one batch. A call during a running call shares its result.
      *
-     * @return how many slots are left
+     * @return the number of slots that are left
      */
     Future<Integer> goOn(long millis) {
         if (turn.isComplete()) {
@@ -115,7 +119,10 @@ final class KeyRestore {
         return unlisted.size() + (held.hasMore() ? 1 : 0);
     }
 
-    /** A node that does not own a slot reads its keys only while it imports it. */
+    /**
+     * Lists the next batch. A new slot is first set to IMPORTING, because a node cannot otherwise read keys in a slot
+     * that it does not own.
+     */
     private Future<List<Buffer>> nextBatch() {
         if (held.hasMore()) {
             return held.next();
@@ -140,12 +147,13 @@ final class KeyRestore {
             if (!reply.isError()) {
                 return Future.succeededFuture();
             }
-            // A client has written one meanwhile. Only the first refusal is told, so the owner is asked again.
+            // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check the owner
+            // again.
             return reply.error().contains("BUSYKEY") ? restore(keys) : Future.failedFuture(migrate.problem(reply));
         });
     }
 
-    /** Closes the connections; a turn that is under way fails. */
+    /** Closes the connections. A running call fails. */
     void close() {
         held.close();
         missing.close();

@@ -11,7 +11,10 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds {@code MIGRATE} to one node and reads what it answers. Passwords are in it: it is never logged. */
+/**
+ * Builds {@code MIGRATE} requests to one target and interprets the replies. The requests contain passwords and must
+ * never be logged.
+ */
 final class MigrateCommand {
     private static final String DATABASE = "0";
     private static final String TARGETS_ERROR = "ERR Target instance replied with error: ";
@@ -25,13 +28,14 @@ final class MigrateCommand {
     }
 
     /**
-     * Moves keys, all of one slot. The node is blocked for no longer than the timeout if the target does not answer.
+     * Returns a request that moves keys of one slot. If the target does not respond, the node is blocked for at most
+     * the timeout.
      */
     Request of(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of(), timeoutMillis);
     }
 
-    /** Copies keys, all of one slot; those that the target has stay as they are. */
+    /** Returns a request that copies keys of one slot. Keys that the target already has stay unchanged. */
     Request copyOf(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of("COPY"), timeoutMillis);
     }
@@ -58,7 +62,10 @@ final class MigrateCommand {
         return request;
     }
 
-    /** What went wrong, empty when nothing did. What people have to decide begins with the code of a {@link MoveProblem}. */
+    /**
+     * Returns the failure message, or an empty string on success. The message starts with a {@link MoveProblem} code if
+     * the operator has to intervene.
+     */
     String problem(NodeReply reply) {
         if (!reply.isError()) {
             return "";
@@ -72,24 +79,24 @@ final class MigrateCommand {
             return MoveProblem.BUSY_KEY.say(at + " holds another copy of a key: " + error);
         }
         if (!error.startsWith(TARGETS_ERROR) && CommandRefusal.isIn(error)) {
-            return MoveProblem.SOURCE_REFUSES.say("the node refused MIGRATE: " + error);
+            return MoveProblem.SOURCE_REFUSES.say("the source refused MIGRATE: " + error);
         }
         if (isRefusal(error)) {
-            // The answer to a login may quote it.
-            return MoveProblem.TARGET_REFUSES.say(at + " does not take keys (" + code(error) + ")");
+            // Report only the code: the reply to a login may quote the credentials.
+            return MoveProblem.TARGET_REFUSES.say(at + " does not accept keys (" + code(error) + ")");
         }
         if (CommandRefusal.isIn(error)) {
-            return MoveProblem.TARGET_REFUSES.say(at + " does not take keys (" + error + ")");
+            return MoveProblem.TARGET_REFUSES.say(at + " does not accept keys (" + error + ")");
         }
         return at + ": " + error;
     }
 
-    /** Whether the connection to the target failed, so that nobody knows which keys it has received. */
+    /** Returns whether the connection to the target failed. It is then unknown which keys the target has received. */
     static boolean isInterruption(NodeReply reply) {
         return reply.error().contains("IOERR") && !reply.error().startsWith(TARGETS_ERROR);
     }
 
-    /** Whether the gate reports that the target's copy of the key is stale. */
+    /** Returns whether the gate reports that the target's copy of the key is stale. */
     static boolean isStaleCopy(NodeReply reply) {
         return reply.error().equals(TARGETS_ERROR + ImportGate.STALE_COPY);
     }

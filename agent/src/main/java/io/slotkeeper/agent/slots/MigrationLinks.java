@@ -3,17 +3,18 @@ package io.slotkeeper.agent.slots;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds the connections over which servers migrate slots by themselves. */
+/** Finds the connections that servers use for server-side slot migration. */
 final class MigrationLinks {
     /**
-     * Valkey flags an import with {@code i} and an export with {@code E}. The last command is no sign of them: while keys arrive, it is the one that
-     * wrote a key. Before its flag is set, a link is known by its handshake.
+     * Valkey flags an import link with {@code i} and an export link with {@code E}. Before the flag is set, a link is
+     * recognized by its handshake command. Later the last command does not identify a link, because it is whichever
+     * command last wrote a key.
      */
     private static final Pattern LINK = Pattern.compile(" flags=[A-Za-z]*[iE]| cmd=cluster\\|syncslots ");
 
     private MigrationLinks() {}
 
-    /** Their client ids in a reply to {@code CLIENT LIST}. */
+    /** Returns the client IDs of the migration links in a reply to {@code CLIENT LIST}. */
     static List<String> clientIds(String clientList) {
         return clientList
                 .lines()

@@ -19,14 +19,17 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 
 /**
- * Moves keys out of the node until its time or its bound is over, or none is left. Then the node's replicas must have
- * received the deletions too: one that is promoted must not hold what clients have changed at the target since.
+ * Moves keys out of the node until none is left or the command's time or key limit is reached. When no key is left, it
+ * waits until a replica has received the deletions. Otherwise a promoted replica could hold old values of keys that
+ * clients have since changed on the target.
  */
 public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     private final NodeCommands node;
     private final KeyMover.Source source;
 
-    /** @param watch is told when the node will be silent for long */
+    /**
+     * @param watch is notified before the node is blocked for a long time
+     */
     public MoveKeysHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch) {
         this.source = new KeyMover.Source(vertx, options, node, watch, new BatchSize(), new FailedBatches());
         this.node = node;
@@ -54,13 +57,13 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
                     replies.stream().filter(NodeReply::isError).findFirst();
             if (refused.isPresent()) {
                 return failed(
-                        "the keys that are left cannot be counted: "
-                                + refused.get().error(),
+                        "the remaining keys cannot be counted: " + refused.get().error(),
                         mover);
             }
             long left = replies.stream().mapToLong(reply -> reply.number()).sum();
             if (left == 0) {
-                // Some have expired, or had arrived before their batch was interrupted.
+                // Keys of failed batches may never be reported as moved: they may have expired, or arrived before the
+                // interruption.
                 source.failed().forget(order.slots());
             }
             MoveFigures figures = mover.figures(left);
@@ -76,8 +79,7 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     }
 
     private static Future<Outcome> leftBehind(OtherDatabases others) {
-        String why = "slots " + others.slots()
-                + " have keys in other databases than 0, which only a MIGRATE by hand brings to the target";
+        String why = "slots " + others.slots() + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
         return Future.succeededFuture(Outcome.failed(MoveProblem.OTHER_DATABASES.say(why)));
     }
 
@@ -89,7 +91,6 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
                         : Future.succeededFuture(true))
                 .map(confirmed -> confirmed
                         ? Outcome.DONE
-                        : Outcome.failed("no replica of the node has confirmed the moved keys within "
-                                + ReplicaConfirmation.WITHIN_MILLIS + " ms"));
+                        : Outcome.failed("no replica of the source has acknowledged the removal of the moved keys within " + ReplicaConfirmation.WITHIN_MILLIS + " ms"));
     }
 }

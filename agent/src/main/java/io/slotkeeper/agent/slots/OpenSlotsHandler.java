@@ -27,12 +27,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Counts the keys of slots, and closes slots that are open without need. Their keys are counted when they are closed, so that none
- * can come any more; where there was one, the slot is opened again at once. They are counted right before, too: Redis 8.4 shows no key of a
- * slot that is neither the node's own nor open.
+ * Counts the keys of slots, and clears IMPORTING or MIGRATING states that are no longer needed. The keys of a slot are
+ * counted after its state is cleared, when no more can arrive. If an imported slot has keys, its state is restored
+ * immediately. The keys are also counted just before, because Redis 8.4 hides the keys of a slot that it neither owns
+ * nor imports.
  */
 public final class OpenSlotsHandler {
-    /** COUNTKEYSINSLOT, SETSLOT, COUNTKEYSINSLOT. */
+    /** The number of commands for each slot: COUNTKEYSINSLOT, SETSLOT, COUNTKEYSINSLOT. */
     private static final int STEPS = 3;
 
     private static final Request INFO_MEMORY = NodeRequests.of("INFO", "memory");
@@ -41,14 +42,16 @@ public final class OpenSlotsHandler {
     private final NodeCommands marks;
     private final TraitsReader traits;
 
-    /** @param marks another connection to the same node, for what takes long */
+    /**
+     * @param marks a second connection to the same node, for slow commands
+     */
     public OpenSlotsHandler(NodeWatch node, NodeCommands marks) {
         this.node = node;
         this.marks = marks;
         this.traits = new TraitsReader(node);
     }
 
-    /** One slot that is to be closed. */
+    /** A slot whose IMPORTING or MIGRATING state is to be cleared. */
     private record Mark(int slot, Direction direction, NodeId peer) {}
 
     public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
@@ -96,7 +99,9 @@ public final class OpenSlotsHandler {
         });
     }
 
-    /** Valkey passes the commands on, whatever marks it has itself. */
+    /**
+     * Clears the state on the replicas. Valkey replicates {@code SETSLOT} even if the slot is not open on the primary.
+     */
     private Future<Outcome> closeOnReplicas(SlotSet slots) {
         if (node.state().view().filter(NodeView::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(Outcome.DONE.read());
@@ -121,7 +126,7 @@ public final class OpenSlotsHandler {
         }
         return marks.run(requests).compose(replies -> OtherDatabases.count(node, slots(open))
                 .map(OtherDatabases::slots)
-                // In doubt they stay open.
+                // If the count fails, assume that the slots have keys, so that they stay open.
                 .otherwise(slots(open))
                 .map(elsewhere -> stranded(open, replies, elsewhere))
                 .compose(stranded ->
@@ -143,8 +148,7 @@ public final class OpenSlotsHandler {
                         .map(s -> SlotCommands.mark(SlotMark.Kind.IMPORTING, s.slot(), s.peer()))
                         .toList())
                 .compose(again -> node.refresh())
-                .map(again -> Outcome.failed("the node holds keys of slots that it does not own: " + slots(stranded)
-                                + "; they must be moved before the slots can be closed")
+                .map(again -> Outcome.failed("the node holds keys in slots that it does not own: " + slots(stranded) + "; the keys must be moved before the IMPORTING state can be cleared")
                         .read());
     }
 
@@ -155,7 +159,7 @@ public final class OpenSlotsHandler {
         }
         Outcome said = Outcome.ofReplies(replies);
         return said.text().isEmpty()
-                ? Outcome.failed("slots " + left + " are still open afterwards").read()
+                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE").read()
                 : said.read();
     }
 

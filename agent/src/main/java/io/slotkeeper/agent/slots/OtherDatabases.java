@@ -13,14 +13,15 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * What a node of Valkey holds of some slots in other databases than 0. {@code COUNTKEYSINSLOT} overlooks these keys, and they are lost with their slot.
+ * The keys that a Valkey node holds for some slots in databases other than 0. {@code COUNTKEYSINSLOT} in database 0
+ * does not count these keys, and they are lost when their slot moves.
  *
- * @param slots those that have any
+ * @param slots the slots that have such keys
  */
 record OtherDatabases(SlotSet slots, long keys) {
     private static final OtherDatabases NONE = new OtherDatabases(SlotSet.empty(), 0);
 
-    /** Fails when the node does not tell. */
+    /** Counts the keys. Fails if the node refuses one of the commands. */
     static Future<OtherDatabases> count(WatchedNode node, SlotSet slots) {
         if (slots.isEmpty() || node.state().view().filter(NodeView::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(NONE);
@@ -35,7 +36,7 @@ record OtherDatabases(SlotSet slots, long keys) {
         });
     }
 
-    /** A transaction, so that the connection cannot be left in that database. */
+    /** Returns the counting commands as a transaction, so that the connection cannot be left in the other database. */
     private static List<Request> counts(int database, SlotSet slots) {
         List<Request> requests = new ArrayList<>(
                 List.of(Request.of("MULTI"), Request.of("SELECT").arg(database)));
@@ -49,7 +50,7 @@ record OtherDatabases(SlotSet slots, long keys) {
                 .filter(NodeReply::isError)
                 .findFirst()
                 .map(refusal -> Future.<NodeReply>failedFuture(
-                        "the keys of other databases cannot be counted: " + refusal.error()))
+                        "the keys in databases other than 0 cannot be counted: " + refusal.error()))
                 .orElseGet(() -> Future.succeededFuture(replies.get(replies.size() - 1))));
     }
 

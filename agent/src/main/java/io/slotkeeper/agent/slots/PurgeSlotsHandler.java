@@ -33,19 +33,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Deletes copies ({@link KeyDeletion}, {@link ReplicaCopies}). A node that does not own a slot lets
- * its keys be deleted only while it imports it; Redis 8.4 lets them be seen only then. Connections that still bring copies are closed first.
+ * Deletes leftover keys from slots that the node does not own (see {@link KeyDeletion} and {@link ReplicaCopies}). The
+ * slots are set to IMPORTING meanwhile, because the node otherwise refuses to delete their keys, and Redis 8.4 also
+ * hides them. Connections that are still copying keys into the slots are closed first.
  */
 public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlots> {
-    /** How a node refuses to import a slot that it owns; it hides none of its keys. */
+    /** The error for setting a slot that the node owns to IMPORTING. The keys of such a slot are never hidden. */
     private static final String OWN_SLOT = "already the owner";
 
     private static final Pattern COPY =
             Pattern.compile("^id=(\\d+) .* name=" + SlotCopy.CONNECTION_NAME + "([0-9,-]+) ", Pattern.MULTILINE);
 
     /**
-     * Redis sends clients that wait for a key to its new owner about once a second; those that find it deleted before are told that it is
-     * gone.
+     * How long to wait for blocked clients. Redis redirects them to the key's new owner about once a second. If the key
+     * is deleted before that, the client is notified that the key no longer exists.
      */
     private static final long REDIRECTED_MILLIS = 1100;
 
@@ -55,7 +56,10 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     private final NodeCommands node;
     private final SlotLanes lanes;
     private final ReplicaCopies replicas;
-    /** By purge that is under way: the slots of which the node had keys at first. Clients that waited for those have been redirected. */
+    /**
+     * For each running purge, the slots in which the node had keys at the start. Clients that were blocked on those
+     * keys have been redirected.
+     */
     private final Map<SlotSet, SlotSet> held = new HashMap<>();
 
     public PurgeSlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, SlotLanes lanes) {
@@ -74,14 +78,17 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .recover(Outcome::givenUp);
     }
 
-    /** Nothing may be left, whatever was counted before. Where keys are hidden, a count says nothing unless the slots could be marked. */
+    /**
+     * Counts the keys again, regardless of earlier counts, and purges what is left. On a server that hides keys, the
+     * count is valid only if the slots could be set to IMPORTING.
+     */
     private Future<Outcome> look(SlotOrder.PurgeSlots order, Permit permit, long until) {
         return HiddenKeys.areHiddenBy(node).compose(hides -> show(order, hides)
                 .compose(refused -> refused.map(Future::succeededFuture).orElseGet(() -> count(order.slots(), hides)
                         .compose(holding -> purge(order, permit, holding, until), Outcome::givenUp))));
     }
 
-    /** Empty when the keys can be seen. */
+    /** Makes hidden keys visible. Returns empty on success, or else the failure. */
     private Future<Optional<Outcome>> show(SlotOrder.PurgeSlots order, boolean hides) {
         return hides
                 ? node.run(marks(order))
@@ -101,7 +108,7 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     private static Optional<Outcome> refusal(Stream<NodeReply> marked) {
         return marked.filter(NodeReply::isError)
                 .findFirst()
-                .map(refused -> Outcome.failed("the copies cannot be deleted: " + refused.error()));
+                .map(refused -> Outcome.failed("the leftover keys cannot be deleted: " + refused.error()));
     }
 
     private static List<Request> marks(SlotOrder.PurgeSlots order) {
@@ -142,7 +149,10 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .compose(inTime -> inTime ? look(order, permit, until) : unfinished()));
     }
 
-    /** Gossip deletes all keys of a slot or none, so only those slots are in question of which the node had none. */
+    /**
+     * Deletes keys that only replicas still hold. Gossip deletes either all keys of a slot or none, so only slots that
+     * were already empty on the primary are checked.
+     */
     private Future<Outcome> purgeReplicas(SlotOrder.PurgeSlots order, Permit permit) {
         SlotSet untouched = order.slots().minus(held.getOrDefault(order.slots(), SlotSet.empty()));
         return replicas.find(untouched)
@@ -152,7 +162,10 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 .recover(Outcome::givenUp);
     }
 
-    /** Its time counts from the replicas' answers on, since one of them may take all of it every time. */
+    /**
+     * Deletes one replica's leftover keys. The time limit starts only now, because a slow replica might otherwise use
+     * it up on every attempt.
+     */
     private Future<Outcome> purgeReplica(SlotOrder.PurgeSlots order, ReplicaCopies.Found found) {
         long until = System.nanoTime() + order.maxMillis() * 1_000_000;
         return onceMarked(order, found.slots(), () -> replicas.delete(found, until)
@@ -168,10 +181,12 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
     }
 
     /**
-     * Marks those that are not marked yet: on Valkey that may take longer than an order has, and the next one has to get further.
+     * Sets the slots to IMPORTING, skipping those that already are. On Valkey this may take longer than one command
+     * allows, and the next command must make progress.
      *
-     * <p>A node refuses every command for a slot of which it knows no owner, as when the one it knew has become a replica. While it imports the slot it
-     * hears of no other, so it is told.
+     * <p>A node refuses all commands for a slot without a known owner, for example after the previous owner has become
+     * a replica. While it imports a slot, it does not learn a new owner by gossip. Unassigned slots are therefore
+     * assigned to their owner explicitly.
      */
     private Future<List<NodeReply>> open(SlotOrder.PurgeSlots order, List<Integer> slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
@@ -180,7 +195,8 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
                 return Future.succeededFuture(List.of(NodeReply.error("the node is a replica")));
             }
             SlotSet owned = nodes.lines().stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
-            // The node refuses a mark for a slot of its own, and that keeps its keys.
+            // Do not skip slots that the node owns: it refuses to set them to IMPORTING, and that error protects their
+            // keys.
             SlotSet marked = nodes.myself().imports().minus(nodes.myself().slots());
             List<Saying> sayings = new ArrayList<>();
             for (int slot : slots) {
@@ -199,15 +215,19 @@ public final class PurgeSlotsHandler implements OrderHandler<SlotOrder.PurgeSlot
         return Future.succeededFuture(Outcome.DONE.with(new MoveFigures(0, 0, 1, 0).toMap()));
     }
 
-    /** A replica that is promoted must not hold them either. */
+    /**
+     * Clears the IMPORTING state and waits until a replica has received the deletions, so that a promoted replica does
+     * not hold the keys either.
+     */
     private Future<Outcome> close(SlotOrder.PurgeSlots order) {
         held.remove(order.slots());
         return node.run(NodeRequests.of("CLUSTER", "NODES"))
                 .map(reply -> OpenSlotGroup.all(
                                 ClusterNodesReply.parse(reply.text()).myself().openSlots())
                         .intersect(order.slots()))
-                // All of them: a replica of Valkey has marks too, and may keep some that its primary has lost.
-                .compose(open -> open.isEmpty()
+                // Clear all slots, not only the open ones: a Valkey replica may keep an IMPORTING state that its
+                // primary has lost.
+                .compose(openSlots -> openSlots.isEmpty()
                         ? Future.succeededFuture()
                         : lanes.say(order.slots().stream()
                                 .mapToObj(slot -> new Saying(slot, SlotCommands.close(slot)))

@@ -8,8 +8,9 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Waits until a replica has what a connection has written. {@code WAIT} alone will not do: newer servers wait for the offset of the connection's last
- * write, and that may be of a longer history, which the node has left since.
+ * Waits until a replica has received the writes of a connection. {@code WAIT} alone is not enough. Newer servers wait
+ * for the offset of the connection's last write, and that offset may belong to a longer replication history that the
+ * node has since abandoned.
  */
 final class ReplicaConfirmation {
     static final int WITHIN_MILLIS = 500;
@@ -18,9 +19,9 @@ final class ReplicaConfirmation {
     private ReplicaConfirmation() {}
 
     /**
-     * Whether one has confirmed it in time.
+     * Returns whether a replica has acknowledged the writes within the timeout.
      *
-     * @param written the node's offset after the last write
+     * @param written the node's replication offset after the last write
      */
     static Future<Boolean> await(NodeCommands node, long written) {
         return node.run(List.of(waitFor(FIRST_MILLIS), NodeRequests.INFO_REPLICATION))

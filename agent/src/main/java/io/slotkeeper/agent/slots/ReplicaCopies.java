@@ -23,22 +23,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies that only a replica still holds. A primary that hears by gossip that it has lost slots deletes their keys, and before Redis 7.2 it does
- * not pass that on. Once the slots are back and the replica is promoted, keys would be there again that clients have deleted since.
+ * Finds and deletes leftover keys that only a replica still holds. A primary that learns by gossip that it has lost
+ * slots deletes their keys, but before Redis 7.2 it does not replicate that deletion. If the slots later return and the
+ * replica is promoted, keys that clients have since deleted would reappear.
  *
- * <p>A deletion is replicated only if the key exists, so the primary makes each for a moment. A full copy would do too, but leave the shard without
- * a replica meanwhile. All on the agent's event loop.
+ * <p>A deletion is replicated only if the key exists, so the primary briefly creates each key and then deletes it. A
+ * full sync would also work, but would leave the shard without a usable replica meanwhile. Runs on the agent's event
+ * loop.
  */
 final class ReplicaCopies {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaCopies.class);
-    /** An empty string, as {@code DUMP} of Redis 6.2 writes it. */
+    /** The {@code DUMP} payload of an empty string, in the format of Redis 6.2. */
     private static final byte[] EMPTY = HexFormat.of().parseHex("000009008d690d8c5bf9c16b");
-    /** Should the agent die before it deletes such a key, nobody may take it for a copy. */
+    /**
+     * The temporary keys expire at once, so that they cannot be mistaken for copies if the agent dies before deleting
+     * them.
+     */
     private static final int LIFETIME_MILLIS = 1;
 
     private static final int ANSWER_MILLIS = 500;
     private static final String NO_MEMORY = "OOM";
-    /** Gossip tells of a new replica seconds later. Copies and imports have port 0. */
+    /**
+     * Matches the online replicas in {@code INFO}, because gossip reports a new replica only seconds later. The
+     * connections of slot copies and imports have port 0 and are excluded.
+     */
     private static final Pattern FED =
             Pattern.compile("^slave\\d+:ip=([^,]+),port=([1-9]\\d*),state=online", Pattern.MULTILINE);
 
@@ -47,9 +55,9 @@ final class ReplicaCopies {
     private final NodeCommands node;
 
     /**
-     * What one replica holds.
+     * The leftover keys of one replica.
      *
-     * @param linked how many replicas the node feeds
+     * @param linked the number of replicas that are connected to the primary
      */
     record Found(RedisAddress replica, List<Holding> slots, long linked) {}
 
@@ -59,7 +67,10 @@ final class ReplicaCopies {
         this.node = node;
     }
 
-    /** Any replica with keys of these slots. Those that do not answer, or receive nothing, are passed over: they would hold the move up. */
+    /**
+     * Returns any replica that has keys in these slots. Replicas that do not respond or do not replicate are skipped,
+     * because they would delay the migration.
+     */
     Future<Optional<Found>> find(SlotSet slots) {
         if (slots.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
@@ -98,9 +109,10 @@ final class ReplicaCopies {
     }
 
     /**
-     * Deletes some of them; the node has to import their slots.
+     * Deletes some of the keys. Their slots must be IMPORTING on the primary.
      *
-     * @return whether that is possible. Not at a node that is full, whose slots have to move on all the more
+     * @return false if the primary is out of memory and cannot create the temporary keys; the migration must still
+     *     continue in that case
      */
     Future<Boolean> delete(Found found, long untilNanos) {
         SideConnection replica = new SideConnection(vertx, options, found.replica());
@@ -112,7 +124,7 @@ final class ReplicaCopies {
                         return Future.failedFuture(e);
                     }
                     LOG.warn(
-                            "Replica {} keeps keys of slots that have moved: the node is out of memory.",
+                            "Replica {} keeps leftover keys of migrated slots, because its primary is out of memory and cannot delete them.",
                             found.replica());
                     return Future.succeededFuture(false);
                 })
@@ -129,7 +141,7 @@ final class ReplicaCopies {
                     .arg("REPLACE"));
             requests.addAll(KeyDeletion.unlinking(List.of(name)));
         });
-        // Else the replica would name the same keys again.
+        // Wait for the replicas; otherwise the next listing would return the same keys.
         requests.add(NodeRequests.of("WAIT", Long.toString(linked), "100"));
         return node.run(requests).compose(replies -> replies.stream()
                 .filter(NodeReply::isError)

@@ -14,13 +14,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps a {@link KeyRestore} for each window from one order to the next.
+ * Keeps a {@link KeyRestore} for each slot batch from one command to the next.
  *
- * <p>An owner that has got some keys back looks like one whose clients have deleted the others. So the first order only finds the loss, and
- * both agent and leader remember it before a key is sent: either may be replaced then.
+ * <p>An owner that has received only some of its lost keys looks like an owner whose clients have deleted the rest. The
+ * first command therefore only detects the loss. Both the agent and the leader record the loss before any key is sent,
+ * so either of them may be replaced afterwards.
  */
 public final class RestoreKeysHandler implements OrderHandler<SlotOrder.RestoreKeys> {
-    /** No order has ended for so long: the leader has gone on, or a node hangs. */
+    /**
+     * A restore is closed if no command has completed for this long. Either the leader has moved on, or a node hangs.
+     */
     private static final long STALLED_MILLIS = 10_000;
 
     private final Vertx vertx;

@@ -19,11 +19,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Asks for the memory of every key of some slots, a few at a time so that clients get their turn: by a script that adds up
- * at the node, or, where the agent's user may run none, key by key.
+ * Measures the memory usage of the keys in some slots, in small steps so that the node serves its clients in between. A
+ * Lua script adds up the sizes on the node. If the agent's ACL user may not run scripts, the keys are measured one by
+ * one.
  */
 public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots> {
-    /** Replies with the sum and the largest. */
+    /** Returns the total size of the given keys and the size of the largest. */
     private static final String WEIGH = "local sum, most = 0, 0 "
             + "for i = 1, #KEYS do "
             + "local bytes = redis.call('MEMORY', 'USAGE', KEYS[i]) "
@@ -31,7 +32,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
             + "end "
             + "return {sum, most}";
 
-    /** The same for all keys of a slot. */
+    /** Returns the same two values for all keys of a slot. */
     private static final String WEIGH_SLOT =
             "local keys, sum, most = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], ARGV[2]), 0, 0 "
                     + "for i = 1, #keys do "
@@ -40,21 +41,29 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
                     + "end "
                     + "return {sum, most}";
 
-    /** Small slots are weighed together up to so many keys, which take the node half a millisecond. */
+    /** Small slots are measured together up to this many keys, which takes the node about half a millisecond. */
     private static final int KEYS_AT_ONCE = 64;
 
-    /** A scan that takes longer goes on by whole chunks: somebody waits for it, and not for ever. */
+    /**
+     * After this time a scan switches to full chunks, because the leader is waiting for the result and will time out.
+     */
     private static final long GENTLE_NANOS = 500_000_000;
 
-    /** Keys that are weighed without a pause. */
+    /** The maximum number of keys that one script call measures. */
     private static final int CHUNK = 500;
-    /** Nobody can ask for the next keys of a slot: so many names are one answer of some megabytes. */
+    /**
+     * Limits the keys that are measured in each slot. {@code GETKEYSINSLOT} has no cursor, and this many names make a
+     * reply of a few megabytes.
+     */
     private static final int MOST_KEYS_PER_SLOT = 20_000;
 
     private static final int MOST_NAME_BYTES = 4 << 20;
     private static final int SAMPLE = 32;
 
-    /** A scan ends so long after its deadline. Not sooner: only a leader that has waited in vain asks for fewer slots next. */
+    /**
+     * A scan is aborted this long after its deadline. It must not fail earlier, because the leader requests fewer slots
+     * only after a timeout.
+     */
     private static final long OVERDUE_NANOS = 500_000_000;
 
     private final NodeCommands node;
@@ -64,29 +73,32 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
         this.node = node;
     }
 
-    /** A slot and how many keys it has. */
+    /** A slot and its number of keys. */
     private record Counted(int slot, long keys) {}
 
-    /** Keys of one slot. */
+    /** A chunk of the keys of one slot. */
     private record Part(int slot, List<byte[]> keys) {}
 
     @Override
     public Future<Outcome> handle(SlotOrder.ScanSlots order, Permit permit) {
-        // A replica answers for its primary's keys only when it is asked to.
+        // A replica serves its primary's keys only after READONLY.
         return node.run(Request.of("READONLY"))
                 .compose(allowed -> node.run(SlotCommands.count(order.slots())))
                 .compose(counts -> new Scan(order, permit, counts).run());
     }
 
-    /** One look at some slots. Steps follow each other without a future around the rest: there may be very many. */
+    /**
+     * One scan of some slots. The steps are chained by callbacks instead of nested futures, because there may be very
+     * many.
+     */
     private final class Scan {
         private final Permit permit;
         private final long bigKeyBytes;
         private final long begunNanos = System.nanoTime();
         private final Promise<Outcome> end = Promise.promise();
-        /** Slots that are weighed at the node, without a word about their keys. */
+        /** Slots that the script measures entirely on the node, without sending key names to the agent. */
         private final Deque<Counted> small = new ArrayDeque<>();
-        /** Slots whose keys have to be listed, one after the other: each may have many. */
+        /** Slots whose keys must be listed. They are listed one at a time, because each may have many keys. */
         private final Deque<Counted> others = new ArrayDeque<>();
 
         private final Deque<Part> listed = new ArrayDeque<>();
@@ -113,7 +125,7 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
 
         private void goOn() {
             if (permit.remainingNanos(0) < -OVERDUE_NANOS) {
-                end.complete(Outcome.failed("the keys were not weighed in time"));
+                end.complete(Outcome.failed("the key sizes could not be measured before the deadline"));
             } else if (!listed.isEmpty()) {
                 weighKeys();
             } else if (!small.isEmpty()) {
@@ -157,7 +169,9 @@ public final class ScanSlotsHandler implements OrderHandler<SlotOrder.ScanSlots>
             });
         }
 
-        /** A few first, so that the node does not write out long names for which the agent has no room. */
+        /**
+         * Samples a few names first to estimate their length, so that the full listing fits into the agent's memory.
+         */
         private void sample(Counted slot) {
             node.run(SlotCommands.keys(slot.slot(), SAMPLE).keeping(MOST_NAME_BYTES))
                     .onSuccess(reply -> {

@@ -26,15 +26,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells a primary what to believe about slots, unless it does already: Valkey waits for its replicas after each of them, a millisecond
- * or more, and answers nothing else on that connection. A replica believes what it hears from primaries only, so there it is
- * waited for.
+ * Sets the owner or the migration state of slots on a primary with {@code CLUSTER SETSLOT}. Slots that already have the
+ * requested state are skipped, because Valkey blocks the connection for a millisecond or more after each command while
+ * it waits for its replicas. A replica learns slot owners only from primaries, so on a replica the handler just waits
+ * for that.
  */
 public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     private static final long LONGEST_WAIT_NANOS = 2_000_000_000L;
-    /** Nodes shake hands ten times a second, and each look has the node list all that it knows. */
+    /** Nodes perform handshakes ten times a second, and each poll costs a full {@code CLUSTER NODES}. */
     private static final long POLL_MILLIS = 25;
-    /** Enough for one round trip to cost nothing; other orders are heard in between. */
+    /** Large enough to make the round trip negligible, and small enough to notice newer commands between batches. */
     private static final int BATCH = 200;
 
     private static final String HOLDS_KEYS = "still hold keys";
@@ -65,7 +66,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
         if (replica) {
             return mark.kind() == SlotMark.Kind.NODE
                     ? hear(mark, System.nanoTime())
-                    : Future.succeededFuture(Outcome.failed("the node is a replica; slots are marked on primaries"));
+                    : Future.succeededFuture(Outcome.failed("the node is a replica; slot states can be set only on a primary"));
         }
         if (mark.kind() == SlotMark.Kind.IMPORTING) {
             return raiseEpoch().compose(raised -> tell(mark, permit));
@@ -76,7 +77,10 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
         return mark.kind() == SlotMark.Kind.STABLE && !own ? giveUp(mark, permit) : tell(mark, permit);
     }
 
-    /** A node that took slots without importing them has told nobody. */
+    /**
+     * Announces the node's slots to all other nodes. A node that takes slots without importing them does not announce
+     * them by itself.
+     */
     private Future<List<NodeReply>> announce(SlotMark mark) {
         return node.clusterNodes()
                 .map(nodes -> SlotCommands.meetAll(nodes, mark.node()))
@@ -86,9 +90,10 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     }
 
     /**
-     * Taking slots over raises the node's config epoch. If its replicas did not hear of that before it died, they would
-     * be promoted with the same epoch, and it could take the shard back when it returns. So the epoch is raised when the
-     * slots are opened, and the replicas are told at once: a handshake carries it.
+     * Raises the config epoch when the import starts, and sends it to the replicas at once with {@code CLUSTER MEET}.
+     * Otherwise the node would raise its epoch on taking over the slots, and might die before its replicas learned of
+     * that. A replica would then be promoted with the same epoch, and the node could take the shard back when it
+     * returns.
      */
     private Future<List<NodeReply>> raiseEpoch() {
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")));
@@ -105,13 +110,16 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
                 .map(told -> outcome.read()));
     }
 
-    /** What is left when the time is over is said when the order comes again, unless a newer one has come. */
+    /**
+     * Sends the requests in batches until the deadline. The rest is sent when the command is repeated, unless a newer
+     * command has arrived.
+     */
     private Future<Outcome> say(List<Saying> sayings, long until, Permit permit) {
         if (sayings.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
         if (System.nanoTime() - until > 0) {
-            return Future.succeededFuture(Outcome.failed("the node takes its time; it is told of more slots soon"));
+            return Future.succeededFuture(Outcome.failed("the node is slow to run CLUSTER SETSLOT; the remaining slots are set on the next attempt"));
         }
         Optional<Refusal> refusal = permit.refusal();
         if (refusal.isPresent()) {
@@ -140,7 +148,10 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
         return Outcome.DONE;
     }
 
-    /** What the node does not believe yet, by what it has just said. */
+    /**
+     * Returns the requests for the slots that do not have the requested state yet, according to the latest
+     * {@code CLUSTER NODES}.
+     */
     private List<Saying> untold(SlotMark mark) {
         List<OpenSlotGroup> marked =
                 node.clusterNodes().map(nodes -> nodes.myself().openSlots()).orElse(List.of());
@@ -170,7 +181,10 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
                 .toList();
     }
 
-    /** Not when a client has created a key on its way to the target. */
+    /**
+     * Clears the state of slots that the node does not own. Fails if the node holds a key in them, which a client may
+     * have created during the migration.
+     */
     private Future<Outcome> giveUp(SlotMark mark, Permit permit) {
         int[] slots = mark.slots().stream().toArray();
         List<Request> counts = SlotCommands.count(mark.slots());
@@ -195,7 +209,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
             }
             if (System.nanoTime() - since > LONGEST_WAIT_NANOS) {
                 return Future.succeededFuture(
-                        Outcome.failed("the replica has not heard yet that " + mark.node() + " owns the slots"));
+                        Outcome.failed("the replica has not yet learned that " + mark.node() + " owns the slots"));
             }
             return vertx.timer(POLL_MILLIS).compose(tick -> hear(mark, since));
         });

@@ -10,17 +10,17 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code CLUSTER} commands about single slots. */
+/** Builds the {@code CLUSTER} requests that act on individual slots. */
 public final class SlotCommands {
-    /** Slots that one command names. */
+    /** The maximum number of slots in one request. */
     private static final int CHUNK = 1_024;
 
     private SlotCommands() {}
 
-    /** What sets one slot. */
+    /** Returns the requests that put one slot into the given state. */
     public static List<Request> set(SlotMark.Kind kind, int slot, NodeId node) {
         return switch (kind) {
-            // A node that takes a slot in does not hear of its owner's successor by itself, so it is told.
+            // A node that imports a slot does not learn of the owner's successor by gossip, so set the owner first.
             case IMPORTING -> List.of(setSlot(slot, "NODE", node.hex()), mark(kind, slot, node));
             case MIGRATING -> List.of(mark(kind, slot, node));
             case NODE -> List.of(setSlot(slot, "NODE", node.hex()));
@@ -28,27 +28,30 @@ public final class SlotCommands {
         };
     }
 
-    /** What marks a slot as on its way. */
+    /** Returns the request that sets a slot to IMPORTING or MIGRATING. */
     static Request mark(SlotMark.Kind way, int slot, NodeId peer) {
         return setSlot(slot, way.name(), peer.hex());
     }
 
-    /** What ends all marks of a slot. */
+    /** Returns the request that clears the IMPORTING or MIGRATING state of a slot. */
     public static Request close(int slot) {
         return setSlot(slot, "STABLE");
     }
 
-    /** What makes a slot nobody's for this node alone; its keys stay. */
+    /** Returns the request that unassigns a slot on this node only. The slot's keys stay. */
     public static Request disown(int slot) {
         return about("DELSLOTS", slot);
     }
 
-    /** What makes a node tell its slots to all others that it knows, at once: a handshake carries them. */
+    /**
+     * Returns the requests that make a node announce its slots immediately to all nodes that it knows. A {@code CLUSTER
+     * MEET} handshake carries the sender's slots.
+     */
     public static List<Request> meetAll(ClusterNodesReply nodes, NodeId teller) {
         return others(nodes, teller).stream().map(SlotCommands::meet).toList();
     }
 
-    /** All nodes that can be met but one. */
+    /** Returns all nodes with a usable address, except the given one. */
     public static List<ClusterNodeLine> others(ClusterNodesReply nodes, NodeId self) {
         return nodes.lines().stream()
                 .filter(line ->
@@ -73,7 +76,7 @@ public final class SlotCommands {
         return Request.of("CLUSTER").arg(subcommand).arg(slot);
     }
 
-    /** What counts the keys of every slot, in ascending order of the slots. */
+    /** Returns one {@code COUNTKEYSINSLOT} request for each slot, in ascending slot order. */
     static List<Request> count(SlotSet slots) {
         return slots.stream().mapToObj(SlotCommands::count).toList();
     }
@@ -82,7 +85,10 @@ public final class SlotCommands {
         return about("COUNTKEYSINSLOT", slot);
     }
 
-    /** {@code CLUSTER} subcommands that take a list of slots, with so many slots each that no command is very long. */
+    /**
+     * Returns requests for a {@code CLUSTER} subcommand that takes a list of slots, split so that no request is very
+     * long.
+     */
     public static List<Request> inParts(String subcommand, SlotSet slots) {
         if (slots.isEmpty()) {
             return List.of();
@@ -98,22 +104,23 @@ public final class SlotCommands {
     }
 
     /**
-     * What makes slots nobody's for this node alone, and ends their import; keys stay. In one step: a successor that loses all slots to a claim
-     * becomes a replica with its keys, one that loses some deletes theirs.
+     * Returns the request that unassigns slots on this node only and ends their import. Their keys stay. A single
+     * command is used so that the change is atomic: a successor that loses all its slots to a claim becomes a replica
+     * and keeps its keys, but a successor that loses only some slots deletes their keys.
      */
     public static List<Request> unassign(SlotSet slots) {
-        // No transaction, which a full Redis 7.0 refuses.
+        // Avoid a transaction, which Redis 7.0 refuses when it is out of memory.
         List<String> words = new ArrayList<>(List.of("DELSLOTS"));
         slots.stream().mapToObj(Integer::toString).forEach(words::add);
         return slots.isEmpty() ? List.of() : List.of(NodeRequests.of("CLUSTER", words));
     }
 
-    /** {@code MEMORY USAGE}, which looks at a few elements of a collection. */
+    /** Returns {@code MEMORY USAGE} for a key. The server samples only a few elements of a collection. */
     static Request usage(byte[] key) {
         return Request.of("MEMORY").arg("USAGE").arg(key);
     }
 
-    /** What lists some keys of a slot. */
+    /** Returns the request that lists up to {@code count} keys of a slot. */
     public static Request keys(int slot, int count) {
         return about("GETKEYSINSLOT", slot).arg(count);
     }

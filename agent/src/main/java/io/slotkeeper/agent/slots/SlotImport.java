@@ -29,30 +29,31 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Has the node take whole slots from their owner by itself, and ends that: {@code CLUSTER MIGRATION} of Redis 8.4.
+ * Starts and stops server-side slot imports on the target, with {@code CLUSTER MIGRATION} of Redis 8.4.
  *
- * <p>The target decides: it owns the slots from one moment to the next, and never when its task was cancelled before. But a task that fails is begun
- * again every second, for ever. A target that was cut off would so take slots when its shard has another primary already. Therefore a task is cancelled
- * when no leader asks for it any more.
+ * <p>The target decides the outcome: it becomes the owner atomically, and never after its task has been cancelled.
+ * However, the server retries a failed task every second, forever. A target that was partitioned could therefore take
+ * slots after its shard has elected another primary. To prevent that, a task is cancelled as soon as the leader stops
+ * requesting it.
  *
- * <p>A server has one task at a time, as a source or as a target; others wait for their turn.
+ * <p>A server runs one task at a time, as either the source or the target. Other migrations wait.
  */
 final class SlotImport {
     private static final Request TASKS = NodeRequests.of("CLUSTER", "MIGRATION", "STATUS", "ALL");
     private static final long POLL_MILLIS = 5;
     private static final long UNASKED_MILLIS = 1000;
     private static final long LONGEST_END_MILLIS = 800;
-    /** How both servers say that it is not the slots' turn. */
+    /** The error that the source or the target returns while it is running another task. */
     private static final String BUSY = "ASM task is already in progress";
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeWatch node;
-    /** Orders that have no answer yet. */
+    /** The number of commands that are still running. */
     private int orders;
 
     private long unasked = -1;
-    /** How often tasks were ended here. */
+    /** Counts the calls of {@link #end}. A start that overlaps such a call is abandoned. */
     private long ended;
 
     SlotImport(Vertx vertx, AgentOptions options, NodeWatch node) {
@@ -61,7 +62,10 @@ final class SlotImport {
         this.node = node;
     }
 
-    /** What a server says of a task. One that has failed is there until it is cancelled, and nobody can mark its slots. */
+    /**
+     * One entry of {@code CLUSTER MIGRATION STATUS}. A failed task remains until it is cancelled, and blocks
+     * {@code SETSLOT} for its slots.
+     */
     private record Task(String id, String operation, SlotSet slots, String state, String error) {
         private static final Set<String> ENDS = Set.of("completed", "canceled");
 
@@ -78,7 +82,10 @@ final class SlotImport {
             return !ENDS.contains(state);
         }
 
-        /** A source that has failed does not try again, and may take other slots. */
+        /**
+         * Returns whether the task occupies the server. A source does not retry a failed task, so it is free for other
+         * slots.
+         */
         boolean isUnderWay() {
             return isOpen() && (isImport() || !hasFailed());
         }
@@ -97,10 +104,10 @@ final class SlotImport {
     }
 
     /**
-     * An order, and what has become of it.
+     * A running command and its progress.
      *
-     * @param endedBefore tasks that had been ended when it came
-     * @param begun the node has had a task for it
+     * @param endedBefore the cancellation count when the command arrived
+     * @param begun whether the node has had a task for this command
      */
     private record Turn(SlotOrder.MigrateSlots order, Permit permit, long until, long endedBefore, boolean begun) {
         Turn begin() {
@@ -108,7 +115,7 @@ final class SlotImport {
         }
     }
 
-    /** Begins to take the slots when it is their turn, unless that is under way, and waits for the end. */
+    /** Starts the import as soon as the server is free, unless it is already running, and waits for it to end. */
     Future<Outcome> migrate(SlotOrder.MigrateSlots order, Permit permit) {
         orders++;
         vertx.cancelTimer(unasked);
@@ -135,12 +142,12 @@ final class SlotImport {
     private Future<Outcome> goOn(Turn turn) {
         SlotSet slots = turn.order().slots();
         return tasks(node).compose(tasks -> {
-            // The newest is the first.
+            // The server lists the newest task first.
             Optional<Task> last =
                     tasks.stream().filter(task -> task.concerns(slots)).findFirst();
             String error = last.map(Task::error).orElse("");
             if (last.filter(task -> task.isImport() && task.hasFailed()).isPresent() && !error.contains(BUSY)) {
-                return Future.succeededFuture(Outcome.failed("the node could not take slots: " + error));
+                return Future.succeededFuture(Outcome.failed("the server-side slot import failed: " + error));
             }
             if (tasks.stream().anyMatch(Task::isUnderWay)) {
                 return later(last.filter(Task::isUnderWay).isPresent() ? turn.begin() : turn);
@@ -150,7 +157,7 @@ final class SlotImport {
                     return Future.succeededFuture(figures(0));
                 }
                 return turn.begun()
-                        ? Future.succeededFuture(Outcome.failed("the node was kept from taking slots: " + error))
+                        ? Future.succeededFuture(Outcome.failed("the server-side slot import ended, but the target does not own the slots: " + error))
                         : begin(turn);
             });
         });
@@ -161,11 +168,11 @@ final class SlotImport {
                 .demanded()
                 .compose(permitted -> ended == turn.endedBefore()
                         ? node.run(take(turn.order().slots()))
-                        : Future.succeededFuture(NodeReply.error("the move was ended before it began")))
+                        : Future.succeededFuture(NodeReply.error("the migration was cancelled before it started")))
                 .compose(reply -> {
                     if (reply.isError() && !reply.error().contains(BUSY)) {
                         return Future.succeededFuture(
-                                Outcome.failed("the node refused to take slots: " + reply.error()));
+                                Outcome.failed("the target refused the server-side slot import: " + reply.error()));
                     }
                     return later(reply.isError() ? turn : turn.begin());
                 });
@@ -192,18 +199,21 @@ final class SlotImport {
                 .isPresent();
     }
 
-    /** The keys are the source's to count. */
+    /** Returns an outcome without a key count, because the source's agent counts the keys. */
     private static Outcome figures(long left) {
         return Outcome.DONE.with(new MoveFigures(0, 0, left, 0).toMap()).read();
     }
 
-    /** The node does not go on taking these slots, nor begin to because of an order that has come already. */
+    /** Cancels the import of these slots, and prevents commands that have already arrived from starting it. */
     Future<Void> end(SlotSet slots) {
         ended++;
         return cancel(node, slots);
     }
 
-    /** The same at the target, from the source. Returns whether it does not own the slots and takes them no more; false if nobody answers. */
+    /**
+     * Cancels the import on the target, from the source's agent. Returns true if the target does not own the slots and
+     * will not import them, and false otherwise or if it does not respond.
+     */
     Future<Boolean> endAtTarget(SlotOrder.SettleSlots order) {
         Optional<ClusterNodeLine> line = node.clusterNodes().flatMap(nodes -> nodes.node(order.target()));
         if (line.isEmpty()) {
@@ -211,7 +221,8 @@ final class SlotImport {
         }
         RedisAddress address = RedisAddress.tcp(line.get().host(), line.get().port());
         SideConnection connection = new SideConnection(vertx, options, address);
-        // A server begins nothing while it has marked a slot, and the owner of a slot refuses this mark.
+        // A server starts no import while one of its slots is IMPORTING. The command fails if the target already owns
+        // the slot.
         Request mark = SlotCommands.mark(SlotMark.Kind.IMPORTING, order.slots().first(), order.source());
         Future<NodeReply> marked = cancel(connection, order.slots()).compose(cancelled -> connection.run(mark));
         return TimeLimit.within(vertx, LONGEST_END_MILLIS, marked)
@@ -220,7 +231,7 @@ final class SlotImport {
                 .eventually(connection::close);
     }
 
-    /** Cancels the tasks that have to do with some of the slots; there are none where the server knows no such thing. */
+    /** Cancels the tasks that involve any of the slots. Does nothing on a server without {@code CLUSTER MIGRATION}. */
     static Future<Void> cancel(NodeCommands server, SlotSet slots) {
         return cancel(server, task -> task.concerns(slots));
     }
@@ -237,7 +248,10 @@ final class SlotImport {
         });
     }
 
-    /** How far a source is that has given some of the slots away, if it may have; what has failed there is cleared away. */
+    /**
+     * Returns the state of a source's task that may have handed over some of the slots, or empty if there is none.
+     * Failed tasks are cancelled first.
+     */
     static Future<Optional<String>> givenAway(NodeCommands source, SlotSet slots) {
         return cancel(source, task -> task.hasFailed() && task.concerns(slots))
                 .compose(cleared -> tasks(source))

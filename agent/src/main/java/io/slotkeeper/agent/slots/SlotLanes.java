@@ -17,21 +17,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says things about many slots, to Valkey over several connections at once. After a {@code SETSLOT} that server waits for its replicas before it
- * takes the next command of the connection, and all of them save their cluster's configuration: more than a millisecond, which those that come
- * together share. What is said about one slot keeps its order. All on the agent's event loop.
+ * Sends per-slot requests for many slots, over several connections (lanes) in parallel if the node is Valkey. After
+ * each {@code SETSLOT}, Valkey waits for its replicas before it reads the connection's next command, and all of these
+ * nodes save their cluster configuration. That takes more than a millisecond, which concurrent commands share. Requests
+ * for the same slot keep their order. Runs on the agent's event loop.
  */
 public final class SlotLanes {
-    /** Beside the usual connection. Twice as many spare a quarter of what is left. */
+    /**
+     * The number of lanes in addition to the main connection. Doubling it would save only a quarter of the remaining
+     * time.
+     */
     private static final int MORE_LANES = 23;
 
-    /** A connection takes as long to open as some slots to mark. */
+    /**
+     * Up to this many requests use the main connection only. Opening a connection takes as long as setting a few slots.
+     */
     private static final int FEW = 2 * MORE_LANES;
 
-    /** The next window of a move comes sooner. */
+    /** Idle lanes stay open for this long, which is enough for the next slot batch of a migration to reuse them. */
     private static final long KEEP_OPEN_MILLIS = 3000;
 
-    /** Lanes must not take the last places of the node's clients. */
+    /** Lanes are used only if this many client connections are free, so that they do not exhaust {@code maxclients}. */
     private static final int SPARE_CLIENTS = 4 * MORE_LANES;
 
     private static final List<Request> QUESTIONS =
@@ -43,10 +49,12 @@ public final class SlotLanes {
     private int running;
     private long closing = -1;
 
-    /** What is to be said about one slot. */
+    /** A request and the slot that it refers to. */
     record Saying(int slot, Request request) {}
 
-    /** @param usual a connection to the node for what takes long */
+    /**
+     * @param usual the main connection to the node for slow commands
+     */
     public SlotLanes(Vertx vertx, AgentOptions options, NodeCommands usual) {
         this.vertx = vertx;
         this.usual = usual;
@@ -55,7 +63,10 @@ public final class SlotLanes {
                 .toList();
     }
 
-    /** One reply for each. Ends, also by a failure, only when nothing is on its way any more. */
+    /**
+     * Sends the requests and returns one reply for each. The future completes or fails only when no request is in
+     * flight any more.
+     */
     Future<List<NodeReply>> say(List<Saying> sayings) {
         if (sayings.size() <= FEW) {
             return usual.run(requests(sayings.stream()));
@@ -74,7 +85,10 @@ public final class SlotLanes {
                 && clients.number("maxclients", 0) - taken >= SPARE_CLIENTS;
     }
 
-    /** All are open before any says something: a server that saves to a slow disk between its turns would greet the last ones too late. */
+    /**
+     * Opens all lanes before it sends any request. Otherwise a server that saves to a slow disk between commands would
+     * complete the last handshakes too late.
+     */
     private Future<List<NodeReply>> openAndSay(List<Saying> sayings) {
         running++;
         vertx.cancelTimer(closing);

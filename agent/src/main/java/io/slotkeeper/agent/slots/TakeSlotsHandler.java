@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the node the owner of slots whose owner is gone: {@code CLUSTER BUMPEPOCH}, so that every other node believes it from
- * the first slot on, the former owner too should it come back in the middle; then {@code CLUSTER SETSLOT … NODE} for each.
+ * Makes the node the owner of slots whose previous owner is lost. {@code CLUSTER BUMPEPOCH} runs first, so that all
+ * other nodes accept the claim from the first slot on. That includes the previous owner if it returns halfway through.
+ * {@code CLUSTER SETSLOT … NODE} then runs for each slot.
  */
 public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots> {
     private static final int BATCH = 500;
@@ -26,7 +27,9 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
     private final NodeWatch node;
     private final NodeCommands marks;
 
-    /** @param marks another connection to the same node, for what takes long */
+    /**
+     * @param marks a second connection to the same node, for slow commands
+     */
     public TakeSlotsHandler(NodeWatch node, NodeCommands marks) {
         this.node = node;
         this.marks = marks;
@@ -38,7 +41,7 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
             Optional<NodeView> view = node.state().view().filter(v -> v.role() == NodeRole.PRIMARY);
             if (view.isEmpty()) {
                 return Future.succeededFuture(
-                        Outcome.failed("the node is no primary, so it can own no slots; order it to its primary")
+                        Outcome.failed("the node is not a primary, so it cannot own slots; send the command to its primary")
                                 .read());
             }
             SlotSet missing = order.slots().minus(view.get().slots());
@@ -49,7 +52,10 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
         });
     }
 
-    /** Only with a permit: a primary that was replaced while it stood still would outrank its successor. */
+    /**
+     * Claims the slots. The caller must hold a valid permit: a primary that was replaced while it was suspended would
+     * otherwise get a higher config epoch than its successor.
+     */
     private Future<Outcome> claim(SlotOrder.TakeSlots order, NodeId self, SlotSet missing) {
         return node.run(NodeRequests.of("CLUSTER", "BUMPEPOCH"))
                 .compose(bumped -> take(self, missing.stream().boxed().toList()))
@@ -57,7 +63,7 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
                 .map(refreshed -> verified(order));
     }
 
-    /** Batch after batch: the connection takes only so many commands at once. */
+    /** Assigns the slots in batches, because the connection limits the number of pending commands. */
     private Future<Void> take(NodeId self, List<Integer> slots) {
         if (slots.isEmpty()) {
             return Future.succeededFuture();
@@ -73,7 +79,7 @@ public final class TakeSlotsHandler implements OrderHandler<SlotOrder.TakeSlots>
         SlotSet owned = node.state().view().map(NodeView::slots).orElse(SlotSet.empty());
         return owned.containsAll(order.slots())
                 ? Outcome.DONE.read()
-                : Outcome.failed("the node does not own " + order.slots().minus(owned) + " afterwards")
+                : Outcome.failed("the node still does not own slots " + order.slots().minus(owned) + " after CLUSTER SETSLOT")
                         .read();
     }
 }

@@ -31,7 +31,9 @@ final class TraitsReader {
             .distinct()
             .toList();
 
-    /** {@code ACL DRYRUN} checks the number of arguments. */
+    /**
+     * The number of dummy arguments for each command, because {@code ACL DRYRUN} checks the arity. The default is one.
+     */
     private static final Map<String, Integer> ARGUMENTS = Map.of(
             "CLIENT UNPAUSE", 0,
             "CLUSTER BUMPEPOCH", 0,
@@ -84,12 +86,18 @@ final class TraitsReader {
                 : SEARCH_MODULE.matcher(modules).find();
     }
 
-    /** False if {@code COMMAND INFO} itself was refused. */
+    /**
+     * Returns whether the server does not know the command at this index. Returns false if {@code COMMAND INFO} itself
+     * was refused.
+     */
     private static boolean isUnknown(NodeReply known, int index) {
         return known.size() > index && known.element(index).size() == 0;
     }
 
-    /** Empty if the node cannot tell: before Redis 7, or without the right to {@code ACL}. */
+    /**
+     * Returns the commands that the agent's ACL user may not run. The result is empty before Redis 7, or without
+     * permission to run {@code ACL}.
+     */
     private Future<Set<String>> denied() {
         if (!mayUseAcl) {
             return Future.succeededFuture(Set.of());

@@ -10,19 +10,23 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A key and the memory that it takes. */
+/** A key and its memory usage. */
 record WeighedKey(Buffer key, long bytes) {
-    /** What a value is taken to need where it cannot be weighed. */
+    /** The size that is assumed for a value that cannot be measured. */
     private static final long UNKNOWN_BYTES = 4096;
 
-    /** Keys also leave a node that only imports their slot. */
+    /** Needed because keys are also moved out of a node that only imports their slot. */
     private static final Request ASKING = Request.of("ASKING");
 
-    /** The node looks at five elements by default. No key with more than these passes for a small one. */
+    /**
+     * The sample size for suspect keys; the server's default is five elements. A key with more elements than this
+     * always counts as big.
+     */
     private static final int CLOSE_SAMPLES = 100_000;
 
     /**
-     * Asks the node. Not by a script: not every user may run one, and a big key must not be missed.
+     * Measures the keys with {@code MEMORY USAGE}. No script is used, because the ACL user may not be allowed to run
+     * one, and a big key must not be missed.
      *
      * @param suspects keys that may hide a few huge elements among many small ones
      */

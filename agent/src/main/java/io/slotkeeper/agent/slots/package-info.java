@@ -1,2 +1,5 @@
-/** Orders about slots: who owns them, and where their keys are. Copies of whole slots are in {@code copy}. */
+/**
+ * Handlers for the commands that change slot ownership and move or delete the keys of slots. The copy phase of a slot
+ * migration is in the package {@code copy}.
+ */
 package io.slotkeeper.agent.slots;
