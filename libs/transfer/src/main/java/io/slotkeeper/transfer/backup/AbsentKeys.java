@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.function.Predicate;
 
 /**
- * Asks the cluster which keys of a backup it lacks. A key counts as absent only if its primary says so, which makes the result a lower
- * bound during a failover or migration, or without the right to run {@code EXISTS}.
+ * Finds the keys of a backup that the cluster lacks. A key counts as absent only if its primary confirms that. The
+ * result is therefore a lower bound during a failover or migration, or without permission to run {@code EXISTS}.
  */
 final class AbsentKeys {
     private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
@@ -60,7 +60,7 @@ final class AbsentKeys {
 
         @Override
         public void lost(DumpedKey key, boolean sent, IOException cause) {
-            // Unknown is not absent.
+            // A key without a reply does not count as absent.
         }
 
         @Override

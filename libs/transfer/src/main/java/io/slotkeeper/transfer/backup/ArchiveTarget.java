@@ -14,8 +14,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A ZIP archive on a stream. The RDBs arrive at the same time, so each is stored as a series of entries. A truncated archive lacks the
- * ZIP directory and cannot be mistaken for a backup.
+ * Writes a backup as a ZIP archive to a stream. The RDBs of all shards arrive at the same time, so each is stored as a
+ * series of entries. A truncated archive lacks the ZIP directory and cannot be mistaken for a backup.
  */
 public final class ArchiveTarget implements BackupTarget {
     private static final int TOTAL_BUFFER_BYTES = 32 << 20;
@@ -23,7 +23,7 @@ public final class ArchiveTarget implements BackupTarget {
     private static final int MAX_PART_BYTES = 4 << 20;
 
     private final ZipOutputStream out;
-    /** Fair, because a node drops the connection if its RDB is not read for {@code repl-timeout}. */
+    /** The lock is fair, because a node drops the connection if its RDB is not read for {@code repl-timeout}. */
     private final ReentrantLock writing = new ReentrantLock(true);
 
     private final AtomicInteger attempts = new AtomicInteger();
@@ -35,7 +35,7 @@ public final class ArchiveTarget implements BackupTarget {
         out.setMethod(ZipOutputStream.STORED);
     }
 
-    /** The shards share a fixed amount of buffer memory. */
+    /** Returns the size of one entry. The shards share a fixed amount of buffer memory. */
     static int partBytes(int shardCount) {
         return Math.max(MIN_PART_BYTES, Math.min(MAX_PART_BYTES, TOTAL_BUFFER_BYTES / shardCount));
     }

@@ -22,20 +22,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * One backup.
+ * Takes one backup of a cluster.
  *
  * <pre>
- * prepare   each shard's node is found and connected to
- * start     all begin at once; if slots have changed their owner meanwhile, all begin again
- * copy      all RDBs are read at the same time, and parsed as they arrive; a shard whose node is lost begins again, with another one
- * finish    the manifest is written
+ * prepare   choose a node of each shard and connect to it
+ * start     start all snapshots at once; restart all of them if slots have changed their owner meanwhile
+ * copy      read all RDBs in parallel and parse them as they arrive; restart a shard on another node if its node is lost
+ * finish    write the manifest
  * </pre>
  *
- * <p>What a dump holds of slots that its shard did not own does not count: so a key is in the backup once, and none is missing while slots move.
+ * <p>Keys in an RDB count only if its shard owned their slot. Each key is therefore in the backup exactly once, even
+ * during a slot migration.
  */
 public final class Backup {
     private static final int MOST_ATTEMPTS = 60;
-    /** All of them at once: who has begun must be read, or gives up. */
+    /** The thread limit. All shards are read in parallel, because a node aborts a full sync that is not being read. */
     private static final int MOST_SHARDS = 1000;
 
     private static final long PAUSE_MILLIS = 1000;
@@ -53,16 +54,16 @@ public final class Backup {
 
     private record SavedRdb(Manifest.Dump entry, Inspection contents) {}
 
-    /** Slots have changed their owner since the dumps began: together they would lack keys. */
+    /** Slots have changed their owner since the snapshots started, so the combined RDBs would lack keys. */
     private static final class SlotsMovedException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
     /**
-     * Does nothing yet.
+     * Creates a backup that starts with {@link #run}.
      *
-     * @param bytesPerSecond from all nodes together; 0 for no limit
-     * @param listener hears how far it is, on any thread
+     * @param bytesPerSecond the rate limit for all nodes together; 0 for no limit
+     * @param listener receives progress messages, on any thread
      */
     public Backup(CoordinatorClient client, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
         this.client = client;
@@ -72,9 +73,9 @@ public final class Backup {
     }
 
     /**
-     * Makes it.
+     * Takes the backup.
      *
-     * @throws CommandFailure if that cannot be done; the target then holds none
+     * @throws CommandFailure if the backup fails; the target then holds no backup
      */
     public Result run(BackupTarget target) {
         try (Crew crew = new Crew(MOST_SHARDS, this::tell)) {
@@ -82,20 +83,19 @@ public final class Backup {
                 try {
                     return attempt(target, crew);
                 } catch (SlotsMovedException e) {
-                    listener.accept("Slots have changed their owner: all shards begin again.");
-                    // What changes in the cluster may have settled by then.
+                    listener.accept("Slots have changed their owner. Restarting the backup of all shards.");
+                    // Give the cluster time to settle.
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 }
             }
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "There is no backup: slots go on changing their owner. Pause the operation that moves them (`slotkeeper"
-                            + " operations ID --pause`) and begin again.");
+                    "The backup failed: slots keep changing their owner. Pause the operation that migrates them (`slotkeeper" + " operations ID --pause`) and run the backup again.");
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "There is no backup: " + e.getMessage() + ".", e);
+            throw new CommandFailure(ExitCode.FAILED, "The backup failed: " + e.getMessage() + ".", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "There is no backup: it was interrupted.", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, "The backup was interrupted and is incomplete.", e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class Backup {
                     .toList());
             requireSameOwners(map);
             listener.accept(
-                    "All " + started.size() + " shards have begun, at version " + map.version() + " of the slot map.");
+                    "All " + started.size() + " shards have started their snapshots, at slot map version " + map.version() + ".");
             List<SavedRdb> saved = crew.all(started.stream()
                     .<Callable<SavedRdb>>map(dump -> () -> copy(dump, map, open, target))
                     .toList());
@@ -149,7 +149,7 @@ public final class Backup {
         }
     }
 
-    /** Connects to a shard; one that is failed over has no primary for a moment. */
+    /** Connects to a shard. Retries, because a shard briefly has no primary during a failover. */
     private ShardDump prepare(ShardMap.Shard shard, Queue<ShardDump> open) throws IOException, InterruptedException {
         ShardMap.Shard present = shard;
         for (int attempt = 1; ; attempt++) {
@@ -178,16 +178,16 @@ public final class Backup {
         }
     }
 
-    /** Gives up when nothing changes by itself, or not soon. */
+    /** Waits before the next attempt. Throws the failure if it is permanent or no attempts are left. */
     private void waitAfter(IOException failure, int attempt, String shard) throws IOException, InterruptedException {
         boolean forGood = failure instanceof RefusedByNodeException refused && refused.isForGood();
         if (forGood || attempt == MOST_ATTEMPTS) {
             throw failure;
         }
         if (attempt == 1) {
-            listener.accept("Shard " + shard + " has to wait: " + failure.getMessage() + ".");
+            listener.accept("Waiting for shard " + shard + ": " + failure.getMessage() + ".");
         }
-        // What changes in the cluster may have settled by then.
+        // Give the cluster time to settle.
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
 
@@ -201,11 +201,12 @@ public final class Backup {
                 if (attempt == MOST_ATTEMPTS) {
                     throw e;
                 }
-                listener.accept("Shard " + dump.shard().id() + " begins again: " + e.getMessage() + ".");
-                // What changes in the cluster may have settled by then.
+                listener.accept("Restarting the backup of shard " + dump.shard().id() + ": " + e.getMessage() + ".");
+                // Give the cluster time to settle.
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 dump = start(prepare(ShardMap.of(client).shard(dump.shard().id()), open), open);
-                // The other dumps are older: a key that went from one shard to the other since would be in neither.
+                // The other snapshots are older, so a key that has since migrated between two shards could be in
+                // neither RDB.
                 requireSameOwners(map);
             }
         }
@@ -227,7 +228,7 @@ public final class Backup {
             return new SavedRdb(dump.describe(files, contents.bytes(), contents.sha256()), contents);
         } catch (DumpFormatException e) {
             throw new IOException(
-                    "`restore` could not read the RDB of shard " + shard + " from " + dump + ": " + e.getMessage(), e);
+                    "the RDB of shard " + shard + " from " + dump + " cannot be parsed, so it could not be restored: " + e.getMessage(), e);
         }
     }
 }

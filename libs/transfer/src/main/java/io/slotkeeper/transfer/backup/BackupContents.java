@@ -13,27 +13,27 @@ public final class BackupContents {
         this.rdbs = List.copyOf(rdbs);
     }
 
-    /** In the order of the manifest. */
+    /** Returns the RDBs in the order of the manifest. */
     List<Inspection> rdbs() {
         return rdbs;
     }
 
-    /** The number of selected keys that have not expired. */
+    /** Returns the number of selected keys that have not expired. */
     public long keys() {
         return rdbs.stream().mapToLong(Inspection::keys).sum();
     }
 
-    /** The number of selected keys that have expired. */
+    /** Returns the number of selected keys that have expired. */
     public long expired() {
         return rdbs.stream().mapToLong(Inspection::expired).sum();
     }
 
-    /** The number of keys in databases other than 0. */
+    /** Returns the number of keys in databases other than 0. */
     public long otherDatabases() {
         return rdbs.stream().mapToLong(Inspection::otherDatabases).sum();
     }
 
-    /** The number of function libraries. */
+    /** Returns the number of function libraries. */
     public int libraryCount() {
         return LibraryLoader.named(libraries()).size();
     }
@@ -42,7 +42,7 @@ public final class BackupContents {
         return rdbs.stream().flatMap(rdb -> rdb.libraries().stream()).toList();
     }
 
-    /** One warning for each import or restore that was unfinished when the backup was taken. */
+    /** Returns one warning for each import or restore that was unfinished when the backup was taken. */
     public List<String> incompleteDataWarnings() {
         return rdbs.stream()
                 .flatMap(rdb -> rdb.marks().stream())
@@ -51,7 +51,7 @@ public final class BackupContents {
                 .toList();
     }
 
-    /** Identifies the data, regardless of where it is stored. */
+    /** Returns an ID that identifies the data, regardless of where it is stored. */
     String id() {
         MessageDigest digest = MeasuredInput.sha256Digest();
         rdbs.stream()

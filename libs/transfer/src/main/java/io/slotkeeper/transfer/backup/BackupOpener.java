@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
 /**
- * Opens what users name as a backup: a folder, the newest backup of a series, an archive, a pipe, or RDB files. The result is valid until
- * this is closed.
+ * Opens the location that a user names as a backup: a folder, the newest backup of a series, an archive, a pipe, or RDB
+ * files. The result is valid until the opener is closed.
  */
 public final class BackupOpener implements Closeable {
     /** The location that means standard input. */

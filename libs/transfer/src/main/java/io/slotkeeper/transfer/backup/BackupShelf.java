@@ -20,11 +20,11 @@ public record BackupShelf(Folder folder) {
     private enum State {
         COMPLETE,
         RUNNING,
-        /** Its process has died. */
+        /** The backup's process has died. */
         ABANDONED,
-        /** Unfinished, and the storage cannot tell whether its process is alive. */
+        /** The backup is unfinished, and the storage cannot determine whether its process is alive. */
         UNFINISHED,
-        /** Neither a manifest nor a marker: its deletion was interrupted. */
+        /** The folder has neither a manifest nor a marker, because its deletion was interrupted. */
         REMAINS
     }
 
@@ -53,11 +53,11 @@ public record BackupShelf(Folder folder) {
     }
 
     /**
-     * Deletes old backups after a successful one. Backups with a later time than that one stay and do not count, so a clock that
-     * was set back never costs the new backup.
+     * Deletes old backups after a successful backup. Backups with a later start time are kept and do not count towards
+     * the limit. The new backup is therefore never deleted, even if the clock was set back.
      *
-     * @param start the start of the successful backup
-     * @param keep how many complete backups stay, including that one
+     * @param start the start time of the successful backup
+     * @param keep how many complete backups to keep, including the successful one
      * @return the number of complete backups that remain
      */
     public int prune(Instant start, int keep) throws IOException {
@@ -102,7 +102,10 @@ public record BackupShelf(Folder folder) {
         return backup.list().files().containsKey(Manifest.NAME) ? State.COMPLETE : state;
     }
 
-    /** Deletes the marker and the manifest first: a backup that still runs then fails, and what remains is never restored. */
+    /**
+     * Deletes a backup, starting with the marker and the manifest. A backup that is still running then fails, and the
+     * remaining files are never restored.
+     */
     private void delete(String name) throws IOException {
         Folder backup = folder.child(name);
         if (backup.list().files().containsKey(FolderTarget.UNFINISHED)) {

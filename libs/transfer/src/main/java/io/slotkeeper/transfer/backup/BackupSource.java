@@ -90,7 +90,7 @@ public final class BackupSource {
         return warnings;
     }
 
-    /** Where it was found. For a series of backups, this names the one that was chosen. */
+    /** Returns the location. For a series of backups, this names the backup that was chosen. */
     @Override
     public String toString() {
         return location;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** Where a backup is written. Each shard's RDB is written by its own thread, all at the same time. */
+/** The destination of a backup. The RDBs of all shards are written at the same time, each by its own thread. */
 public interface BackupTarget extends Closeable {
     /** One RDB that is being written. Closing it without {@link #commit} abandons it. */
     abstract class Rdb extends OutputStream {

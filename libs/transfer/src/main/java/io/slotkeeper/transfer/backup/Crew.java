@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Does the same for many shards at a time, and says now and then how far it is. */
+/** Runs one task for each shard in parallel, and reports progress periodically. */
 final class Crew implements AutoCloseable {
     private static final long TELL_SECONDS = 5;
 
@@ -20,9 +20,9 @@ final class Crew implements AutoCloseable {
     private final Runnable tell;
 
     /**
-     * Of so many threads.
+     * Creates a pool with the given number of threads.
      *
-     * @param tell called while the work goes on
+     * @param tell called every few seconds while tasks are running
      */
     Crew(int most, Runnable tell) {
         this.threads = Executors.newFixedThreadPool(most, task -> {
@@ -34,10 +34,10 @@ final class Crew implements AutoCloseable {
     }
 
     /**
-     * Waits for all.
+     * Runs the tasks and waits for all of them.
      *
      * @return the results, in the order of the tasks
-     * @throws IOException the first failure; the others may still be at work then
+     * @throws IOException the first failure; the other tasks may still be running
      */
     <T> List<T> all(List<Callable<T>> tasks) throws IOException, InterruptedException {
         CompletionService<T> ended = new ExecutorCompletionService<>(threads);

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Declares the users, settings and functions of a backup in a cluster. */
+/** Restores the managed users, settings and functions of a backup into a cluster. */
 record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_ATTEMPTS = 10;
-    /** The replies of a cluster whose coordinators or agents are of release 0.2. */
+    /** The error codes of a cluster whose coordinators or agents run release 0.2, which has no check endpoint. */
     private static final Set<String> CANNOT_CHECK = Set.of("UNKNOWN_PATH", "WRONG_STATE");
 
     private record Item(String kind, String name, String field, String value) {
@@ -38,7 +38,7 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
         }
     }
 
-    /** Leaves out the names that the cluster has declared already. */
+    /** Returns the saved entries whose names the cluster does not manage yet. */
     Declarations notYetDeclared(Declarations saved) {
         if (saved.equals(Declarations.NONE)) {
             return saved;
@@ -46,12 +46,12 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
         Declarations missing = saved.minus(Declarations.parse(client.get(Declarations.PATH)));
         List<Item> kept = items(saved.minus(missing));
         if (!kept.isEmpty()) {
-            listener.accept("Already declared, and kept unless you add --replace: " + names(kept) + ".");
+            listener.accept("Already managed by the cluster, and kept unless you add --replace: " + names(kept) + ".");
         }
         return missing;
     }
 
-    /** Returns one sentence for each declaration that the cluster would refuse. */
+    /** Returns one sentence for each user, setting or function that the cluster would refuse. */
     List<String> check(Declarations wanted) throws InterruptedException {
         List<String> refused = new ArrayList<>();
         for (Item item : items(wanted)) {
@@ -69,9 +69,9 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
     }
 
     /**
-     * Declares all of them, and returns one sentence for each that was refused.
+     * Applies all entries, and returns one sentence for each that was refused.
      *
-     * @param force whether settings may evict keys
+     * @param force whether to apply settings even if they cause evictions
      */
     List<String> declare(Declarations wanted, boolean force) throws InterruptedException {
         List<String> problems = new ArrayList<>();
@@ -85,7 +85,7 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
             }
         }
         if (!declared.isEmpty()) {
-            listener.accept("Declared " + names(declared) + ".");
+            listener.accept("Restored " + names(declared) + ".");
         }
         return problems;
     }
@@ -102,7 +102,10 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
         return items;
     }
 
-    /** Rules that mention no password would keep the passwords of an existing user of that name. */
+    /**
+     * Prepends {@code reset} to rules without a password. They would otherwise keep the passwords of an existing user
+     * of that name.
+     */
     private static String completeRules(String saved) {
         boolean setsPasswords =
                 Stream.of(saved.split(" ")).anyMatch(word -> word.startsWith("#") || word.equals("nopass"));

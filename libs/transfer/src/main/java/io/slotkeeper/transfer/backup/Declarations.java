@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The users, settings and functions that are declared for all nodes, as the manifest stores them.
+ * The managed users, settings and functions of a cluster, as the manifest stores them.
  *
  * @param users ACL rules with password hashes, by name
  * @param settings values by name
@@ -39,7 +39,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     }
 
     /**
-     * Reads the declarations of a cluster. Coordinators never reveal password hashes, so the users come from a node.
+     * Reads the managed users, settings and functions of a cluster. Coordinators never reveal password hashes, so the
+     * users come from a node.
      */
     static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener)
             throws IOException {
@@ -58,8 +59,7 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
             }
             Set<String> missing = minus(declared.users, users.keySet()).keySet();
             if (!missing.isEmpty()) {
-                listener.accept("Warning: the declared users " + String.join(", ", missing) + " are not saved, because "
-                        + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
+                listener.accept("Warning: the managed users " + String.join(", ", missing) + " are not saved, because " + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
             }
         }
         return new Declarations(users, declared.settings, declared.functions);
@@ -93,7 +93,7 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         return new Declarations(users, minus(settings, settingNames), functions);
     }
 
-    /** Leaves out every name that the other has. */
+    /** Returns a copy without the names that {@code other} has. */
     Declarations minus(Declarations other) {
         return new Declarations(
                 minus(users, other.users.keySet()),
@@ -107,7 +107,10 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         return rest;
     }
 
-    /** Release 0.2.0 wrote the line breaks of libraries into the manifest as {@code ?}. The RDBs have the intact code. */
+    /**
+     * Takes damaged library code from the RDBs instead. Release 0.2.0 wrote the line breaks of libraries into the
+     * manifest as {@code ?}.
+     */
     Declarations repairedFrom(List<byte[]> libraries) {
         Map<String, String> repaired = new TreeMap<>(functions);
         LibraryLoader.named(libraries)
@@ -119,7 +122,7 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         return new Declarations(users, settings, repaired);
     }
 
-    /** The declared {@code maxmemory} in bytes; 0 for none. */
+    /** Returns the managed {@code maxmemory} in bytes, or 0 if there is none. */
     long maxmemory() {
         return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
     }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a file is, judging by its first bytes. */
+/** The type of a file, detected from its first bytes. */
 enum FileKind {
     RDB("(REDIS[0-9]{4}|VALKEY[0-9]{3}).*"),
     ZIP("PK\\x03\\x04.*"),

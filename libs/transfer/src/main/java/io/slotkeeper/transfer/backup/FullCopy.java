@@ -7,9 +7,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** All that a node holds, as it gives it to a new replica: the dump of one moment, with that moment's place in the replication stream. */
+/**
+ * A full sync from a node, requested the way a new replica requests it: a point-in-time RDB, and the position of that
+ * point in the replication stream.
+ */
 public final class FullCopy {
-    /** A server saves one thing at a time, and what it is at may take long; meanwhile it gives signs of life. */
+    /**
+     * The read timeout. A server runs one save at a time, so the sync may start much later, but the server sends
+     * keepalives meanwhile.
+     */
     private static final int SIGN_MILLIS = 60_000;
 
     private static final int CHUNK = 1 << 16;
@@ -24,16 +30,16 @@ public final class FullCopy {
         this.offset = offset;
     }
 
-    /** Takes in how many bytes have come. */
+    /** Receives the number of bytes of each chunk that arrives. */
     public interface Arrivals {
-        /** May wait, so that the others come later. */
+        /** Called for each chunk. It may block to throttle the transfer. */
         void arrived(int bytes) throws InterruptedException;
     }
 
     /**
-     * Has the node begin; done when its memory is as it will be saved.
+     * Requests the full sync, and returns once the node has taken its snapshot.
      *
-     * @throws RefusedByNodeException if it gives no copies, now or ever
+     * @throws RefusedByNodeException if the node refuses the sync, temporarily or permanently
      */
     public static FullCopy begin(NodeLink link) throws IOException {
         link.require("REPLCONF", "capa", "eof", "capa", "psync2");
@@ -48,7 +54,11 @@ public final class FullCopy {
         return new FullCopy(link, words[1], Long.parseLong(words[2]));
     }
 
-    /** Before {@link #begin}. Else Valkey 9.1 writes the format of Redis 7.2, and breaks off at what that lacks. Other servers ignore or refuse this. */
+    /**
+     * Announces support for Valkey's own RDB format. Call it before {@link #begin}. Valkey 9.1 otherwise writes the
+     * format of Redis 7.2, and aborts at values that this format cannot hold. Other servers ignore or refuse the
+     * command.
+     */
     public static void acceptValkeyFormat(NodeLink link) throws IOException {
         link.ask("REPLCONF", "version", "9.0.0");
     }
@@ -57,17 +67,17 @@ public final class FullCopy {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The replication id at that moment. */
+    /** Returns the replication ID at the time of the snapshot. */
     public String history() {
         return history;
     }
 
-    /** How many bytes of the replication stream the dump has in it. */
+    /** Returns the replication offset of the snapshot. */
     public long offset() {
         return offset;
     }
 
-    /** The next line that is not a mere sign of life. */
+    /** Reads the next line, skipping the empty lines that are keepalives. */
     private static String line(NodeLink link) throws IOException {
         try {
             String line = "";

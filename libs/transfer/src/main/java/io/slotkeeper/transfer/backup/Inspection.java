@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What an RDB contains. Backup, verification and restore all parse an RDB with this class, so they agree on what is readable. */
+/**
+ * A summary of the contents of an RDB. Backup, verification and restore all parse RDBs with this class, so they agree
+ * on what is readable.
+ */
 final class Inspection {
     /** Receives the keys that are selected and have not expired. They carry no payload. */
     interface KeyVisitor {
@@ -58,7 +61,7 @@ final class Inspection {
     }
 
     private void add(DumpedKey key, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
-        // A restore holds the values of keys that it skips in memory too.
+        // Skipped keys count here too, because a restore also reads their values into memory.
         largestValue = Math.max(largestValue, key.size());
         Optional<TransferMark> mark = TransferMark.of(key.name());
         if (key.database() != 0) {
@@ -76,27 +79,27 @@ final class Inspection {
         }
     }
 
-    /** The number of selected keys that have not expired. */
+    /** Returns the number of selected keys that have not expired. */
     long keys() {
         return keys;
     }
 
-    /** The slots of those keys. */
+    /** Returns the slots of the selected keys that have not expired. */
     SlotSet slots() {
         return SlotSet.ofSlots(slots.stream());
     }
 
-    /** The number of selected keys that have expired. */
+    /** Returns the number of selected keys that have expired. */
     long expired() {
         return expired;
     }
 
-    /** The number of keys in databases other than 0. */
+    /** Returns the number of keys in databases other than 0. */
     long otherDatabases() {
         return otherDatabases;
     }
 
-    /** The size of the largest key in the RDB, in bytes. */
+    /** Returns the size of the largest key in the RDB, in bytes. */
     long largestValue() {
         return largestValue;
     }
@@ -117,7 +120,7 @@ final class Inspection {
         return aofBase;
     }
 
-    /** The code of the function libraries. */
+    /** Returns the code of the function libraries. */
     List<byte[]> libraries() {
         return libraries;
     }

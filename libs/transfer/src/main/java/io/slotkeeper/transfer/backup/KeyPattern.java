@@ -4,13 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Which keys are meant, as {@code KEYS} and {@code SCAN} take it: {@code * ? [a-z] [^a]}, and a backslash before a sign that stands for itself. */
+/**
+ * A glob pattern in the syntax of {@code KEYS} and {@code SCAN}: {@code * ? [a-z] [^a]}. A backslash escapes the next
+ * character.
+ */
 public final class KeyPattern {
     private final Pattern regex;
 
-    /** Reads it: every text is a pattern. */
+    /** Parses a pattern. Every string is a valid pattern. */
     public KeyPattern(String text) {
-        // Keys are bytes, and so one sign each here.
+        // Keys are binary, so each byte is mapped to one character.
         this.regex = Pattern.compile(regex(latin(text.getBytes(StandardCharsets.UTF_8))), Pattern.DOTALL);
     }
 
@@ -18,7 +21,7 @@ public final class KeyPattern {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** Whether the name of a key matches. */
+    /** Returns whether a key name matches. */
     public boolean matches(byte[] key) {
         return regex.matcher(latin(key)).matches();
     }
@@ -29,7 +32,7 @@ public final class KeyPattern {
             char sign = text.charAt(i);
             int end = sign == '[' ? text.indexOf(']', i + 1) : -1;
             if (sign == '*') {
-                // Several in a row mean no more than one, and would take a matcher ages.
+                // Collapse consecutive stars: they match the same keys, but would cause excessive backtracking.
                 regex.append(text.startsWith("*", i + 1) ? "" : ".*");
             } else if (sign == '?') {
                 regex.append('.');

@@ -21,7 +21,7 @@ final class KeySample {
         return count;
     }
 
-    /** For example {@code 2 keys (a, b)}. */
+    /** Returns, for example, {@code 2 keys (a, b)}. */
     @Override
     public synchronized String toString() {
         return count

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Adds up what the selected keys need from the cluster. Thread-safe. */
+/** Adds up what the selected keys require from the cluster: memory, modules and encodings. Thread-safe. */
 final class KeyTally implements Inspection.KeyVisitor {
     /** A key with a longer TTL is expected to outlast the restore. */
     private static final long LASTING_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -44,7 +44,10 @@ final class KeyTally implements Inspection.KeyVisitor {
         return samples.computeIfAbsent(reason, unused -> new KeySample());
     }
 
-    /** Whether the key must still exist when the restore ends. A hash disappears with its last field. */
+    /**
+     * Returns whether the key must still exist when the restore ends. A hash with field TTLs need not, because it
+     * disappears with its last field.
+     */
     boolean isLasting(DumpedKey key) {
         return !key.isExpiredAt(startMillis + LASTING_MILLIS) && !key.hasFieldTtls();
     }
@@ -61,14 +64,14 @@ final class KeyTally implements Inspection.KeyVisitor {
         return needsModules;
     }
 
-    /** One sentence for each kind of value that the servers cannot hold. */
+    /** Returns one sentence for each kind of value that the servers cannot hold. */
     List<String> obstacles() {
         return obstacles.entrySet().stream()
                 .map(each -> "The servers cannot hold " + each.getValue() + ": " + each.getKey() + ".")
                 .toList();
     }
 
-    /** One sentence for each kind of state that is dropped when values are converted for the servers. */
+    /** Returns one sentence for each kind of state that is dropped when values are converted for the servers. */
     List<String> losses() {
         return losses.entrySet().stream()
                 .map(each -> "Warning: the servers cannot keep " + each.getKey() + " for " + each.getValue() + ".")

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Puts keys where they belong. A key that a node did not take because its slot, or the shard's primary, has changed goes to the next one. Used
- * by one thread.
+ * Writes keys to the primaries that own their slots. If a node rejects a key because the slot has moved or the shard
+ * has a new primary, the key is sent again to the new owner. Used by one thread.
  */
 final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Outcome<KeyWriter.Sent> {
     private static final byte[] RESTORE = "RESTORE".getBytes(StandardCharsets.US_ASCII);
@@ -29,13 +29,15 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Outcome<KeyWri
     private String trouble = "";
 
     /**
-     * A key on its way.
+     * A key in flight.
      *
      * @param unsure whether an earlier attempt may have succeeded, because its reply was lost
      */
     record Sent(DumpedKey key, boolean unsure) {}
 
-    /** @param replaced in other slots a key that is there stays as it is */
+    /**
+     * @param replaced the slots in which existing keys are overwritten; existing keys in other slots stay unchanged
+     */
     KeyWriter(RestoreTarget target, SlotSet replaced, RestoreCount count) {
         this.target = target;
         this.replaced = replaced;
@@ -105,9 +107,9 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Outcome<KeyWri
         long progressNanos = System.nanoTime();
         while (!again.isEmpty()) {
             if (System.nanoTime() - progressNanos > PATIENCE_NANOS) {
-                throw new RestoreFailure("keys have been refused for a minute, at last by " + trouble);
+                throw new RestoreFailure("the cluster has refused keys for a minute; the last error was: " + trouble);
             }
-            // Whoever refuses keys may take them by then: a failover, or a full memory, passes.
+            // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             target.refresh();
             List<Sent> now = again;

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends commands to the primaries that own their slots, many on their way at a time. What becomes of each is told once. Commands for the same
- * slot are carried out in their order. Used by one thread.
+ * Pipelines commands to the primaries that own their slots, and reports the outcome of each command exactly once.
+ * Commands for the same slot are executed in order. Used by one thread.
  *
- * @param <T> what a command is about
+ * @param <T> the caller's context for a command
  */
 public final class KeyedPipeline<T> implements Closeable {
     private static final int COMMANDS_ON_THE_WAY = 1000;
     private static final long BYTES_ON_THE_WAY = 4 << 20;
-    /** For all nodes together. */
+    /** The limit for all nodes together. */
     private static final long TOTAL_BYTES_ON_THE_WAY = 16 << 20;
 
     private final RestoreTarget target;
@@ -30,25 +30,25 @@ public final class KeyedPipeline<T> implements Closeable {
     private long totalBytes;
 
     /**
-     * Hears what has become of the commands.
+     * Receives the outcome of each command.
      *
-     * @param <T> what they are about
+     * @param <T> the caller's context for a command
      */
     public interface Outcome<T> {
-        /** The node has answered, maybe by an error. What this throws ends the sending. */
+        /** Called with the node's reply, which may be an error. An exception from this method aborts the sending. */
         void answered(ShardNode node, T about, Answer answer) throws IOException;
 
         /**
-         * There is no answer.
+         * Called if the command got no reply.
          *
-         * @param sent whether the node may have carried it out
+         * @param sent whether the node may have executed the command
          */
         void lost(T about, boolean sent, IOException why);
     }
 
     private record Command<T>(T about, long size) {}
 
-    /** A connection to one node, and the commands that it has not answered yet. */
+    /** A connection to one node, and the commands that await its reply. */
     private static final class Way<T> {
         private final NodeLink link;
         private final Deque<Command<T>> sent = new ArrayDeque<>();
@@ -59,17 +59,17 @@ public final class KeyedPipeline<T> implements Closeable {
         }
     }
 
-    /** Connects when there is something to send. */
+    /** Creates a pipeline that connects to each node on first use. */
     public KeyedPipeline(RestoreTarget target, Outcome<T> outcome) {
         this.target = target;
         this.outcome = outcome;
     }
 
     /**
-     * Sends a command, and waits for the answers to earlier ones when many are on their way.
+     * Sends a command. If many commands are in flight, it first reads replies to earlier ones.
      *
-     * @param size of its words, roughly
-     * @throws IOException if the node refuses the login, or the listener throws it
+     * @param size the approximate size of the command in bytes
+     * @throws IOException if the node refuses the login, or the listener throws
      */
     public void send(int slot, T about, long size, byte[]... words) throws IOException {
         ShardNode node = target.owner(slot);
@@ -95,7 +95,7 @@ public final class KeyedPipeline<T> implements Closeable {
         if (totalBytes >= TOTAL_BYTES_ON_THE_WAY) {
             settle();
         } else if (way.sent.size() >= COMMANDS_ON_THE_WAY || way.bytes >= BYTES_ON_THE_WAY) {
-            // Half of them, so that the node has something to do meanwhile.
+            // Read only half of the replies, so that the node stays busy meanwhile.
             read(way, way.sent.size() / 2);
         }
     }
@@ -122,7 +122,7 @@ public final class KeyedPipeline<T> implements Closeable {
         }
     }
 
-    /** The connection broke: nobody knows how many of its commands were carried out. */
+    /** Handles a lost connection. It is unknown which of its pending commands were executed. */
     private void lost(Way<T> way, IOException failure) {
         ways.remove(way.link.node());
         totalBytes -= way.bytes;
@@ -130,7 +130,7 @@ public final class KeyedPipeline<T> implements Closeable {
         way.sent.forEach(command -> outcome.lost(command.about(), true, failure));
     }
 
-    /** Waits until every command has its answer, or is lost. */
+    /** Waits until every command has a reply or is reported as lost. */
     public void settle() throws IOException {
         for (Way<T> way : List.copyOf(ways.values())) {
             read(way, 0);

@@ -20,19 +20,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Gives every shard the libraries of functions of a backup.
+ * Loads the function libraries of a backup into every shard.
  *
  * @param listener receives warnings
  */
 public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     private static final Pattern NAME = Pattern.compile("name=[\"']?(\\w+)", Pattern.CASE_INSENSITIVE);
 
-    /** A character for each byte: code need not be UTF-8. */
+    /** Maps each byte to one character, because library code need not be UTF-8. */
     private static final Charset RAW = StandardCharsets.ISO_8859_1;
 
     /**
-     * Libraries by the names that they give themselves. Without the one in which Slotkeeper notes facts about its data, which are not true of the
-     * new data.
+     * Returns the libraries by the names in their first lines. The library in which Slotkeeper records the replication
+     * history is left out, because it does not describe the restored data.
      */
     public static Map<String, String> named(List<byte[]> libraries) {
         Map<String, String> named = new TreeMap<>();
@@ -75,14 +75,13 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         return List.copyOf(refused.values());
     }
 
-    /** Returns why one of these shards cannot load any library; empty if all of them can. */
+    /** Returns why one of these shards cannot load libraries at all, or empty if all of them can. */
     Optional<String> obstacle(List<ShardMap.Shard> shards) throws IOException {
         for (ShardMap.Shard shard : shards) {
-            // A server that supports the command complains about the empty code, and loads nothing.
+            // A server that supports the command rejects the empty code, and loads nothing.
             Answer answer = change(shard, "FUNCTION", "LOAD", "");
             if (answer.code().equals("NOPERM") || answer.text().contains("unknown command")) {
-                return Optional.of("The backup has functions, but shard " + shard.id()
-                        + " refuses FUNCTION LOAD, which needs Redis 7 and the right +function.");
+                return Optional.of("The backup has functions, but shard " + shard.id() + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
             }
         }
         return Optional.empty();
@@ -92,13 +91,16 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     public void delete(List<String> names) throws IOException {
         for (ShardMap.Shard shard : target.shards()) {
             for (String name : names) {
-                // One that is gone already is as good.
+                // Ignore the reply: the library may already be deleted.
                 change(shard, "FUNCTION", "DELETE", name);
             }
         }
     }
 
-    /** Returns no refusal that passes, as that of a fenced primary does. */
+    /**
+     * Runs a command on a shard's primary. Transient errors, such as those of a fenced primary, are retried instead of
+     * returned.
+     */
     private Answer change(ShardMap.Shard shard, String... words) throws IOException {
         return target.patiently(() -> {
             try (NodeLink link = target.open(shard)) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds out whether a cluster that is being filled may have lost keys that it had acknowledged: to another primary, to another start of its
- * server, or to a {@code maxmemory-policy}. Used by one thread.
+ * Detects that the destination cluster may have lost keys that it had acknowledged, through a change of primary, a
+ * restart, or eviction. Used by one thread.
  */
 public final class LossWatch implements Closeable {
     private static final Set<SyncGuard> UNSETTLED = Set.of(SyncGuard.UNVERIFIED, SyncGuard.FENCED);
@@ -30,40 +30,38 @@ public final class LossWatch implements Closeable {
         }
     }
 
-    /** Begins to watch. */
+    /** Records the current state of all primaries as the baseline. */
     public LossWatch(RestoreTarget target) throws IOException {
         this.target = target;
         this.servers = servers();
     }
 
     /**
-     * The slots whose keys have to be copied again, since the last time.
+     * Returns the slots whose keys must be copied again because of events since the last call.
      *
-     * @throws RestoreFailure if a server has thrown keys away: it would do so again
-     * @throws IOException if a primary does not answer, nor another one of its shard, for a minute
+     * @throws RestoreFailure if a server has evicted keys, because copying again would only evict more
+     * @throws IOException if a shard has no responsive primary for a minute
      */
     public SlotSet lost() throws IOException {
         Map<String, Server> before = servers;
         servers = servers();
         SlotSet moved = ShardMap.moved(shards(before), shards(servers));
-        // What has happened to a shard before it came, or before it went, cannot be told.
-        SlotSet lost = before.keySet().equals(servers.keySet()) ? SlotSet.empty() : moved;
-        // Not by the target's map, which other threads renew.
+        // If a shard was added or removed, it was not observed the whole time, so all moved slots may have lost keys.
+        SlotSet lostSlots = before.keySet().equals(servers.keySet()) ? SlotSet.empty() : moved;
+        // Use the local snapshots, because other threads refresh the target's slot map.
         for (Map.Entry<String, Server> shard : servers.entrySet()) {
             Server now = shard.getValue();
             Server then = before.getOrDefault(shard.getKey(), now);
             if (!now.isSame(then)) {
-                // Slots that have moved away since, or only through the shard, have taken the gap along.
-                lost = lost.union(then.shard().slots())
+                // Include moved slots: any slot that has left or passed through this shard may lack keys too.
+                lostSlots = lostSlots.union(then.shard().slots())
                         .union(now.shard().slots())
                         .union(moved);
             } else if (now.evicted() > then.evicted()) {
-                throw new RestoreFailure("it does not fit: " + now.shard().primary() + " has thrown away "
-                        + (now.evicted() - then.evicted())
-                        + " keys, by its maxmemory-policy, to make room for others. Raise its maxmemory");
+                throw new RestoreFailure("the data does not fit: " + now.shard().primary() + " has evicted " + (now.evicted() - then.evicted()) + " keys under its maxmemory-policy to make room for others. Raise its maxmemory");
             }
         }
-        return lost;
+        return lostSlots;
     }
 
     private static List<ShardMap.Shard> shards(Map<String, Server> servers) {
@@ -93,19 +91,22 @@ public final class LossWatch implements Closeable {
             links.put(node, link);
         }
         if (!link.require("INFO", "replication").info("role").equals("master")) {
-            throw new IOException(node + " is no primary any more, and the coordinators name no other");
+            throw new IOException(node + " is no longer a primary, but the slot map names no successor");
         }
         String run = link.require("INFO", "server").info("run_id");
         Answer stats = link.require("INFO", "stats");
         Server now = new Server(shard, run, stats.number("evicted_keys"));
         if (!now.isSame(servers.getOrDefault(shard.id(), now)) && mayBeReplaced(shard, link)) {
-            throw new IOException(node
-                    + " has restarted, and a replica may take its place: `slotkeeper status` says what is waited for");
+            throw new IOException(node + " has restarted, and a replica may replace it; see `slotkeeper status` for details");
         }
         return now;
     }
 
-    /** One that is back before its agent takes writes, which go with it. It holds back copies until its data is compared with its replicas'. */
+    /**
+     * Returns whether a restarted primary may still be replaced by a replica. A server that restarts before its agent
+     * accepts writes, which are lost if it is replaced. It blocks full syncs until its data has been compared with its
+     * replicas' data.
+     */
     private static boolean mayBeReplaced(ShardMap.Shard shard, NodeLink primary) throws IOException {
         return shard.nodes().size() > 1
                 && UNSETTLED.contains(SyncGuard.parse(

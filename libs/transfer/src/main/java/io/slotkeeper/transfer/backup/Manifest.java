@@ -12,21 +12,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a backup consists of. Written last: without it there is no backup. Readers pass over what they do not know; a form that they could
- * not read at all gets another {@code format}.
+ * Describes the contents of a backup. It is written last, so a backup without a manifest is incomplete. Readers ignore
+ * unknown fields; an incompatible change needs a new {@code format}.
  *
- * @param format 1
- * @param version of the slot map
- * @param begun when the nodes began, as ISO 8601 has it
- * @param ended when all was there
- * @param dumps one for each shard
- * @param declared what all nodes had alike; null in a manifest of the first release, and for the dump of a single server
+ * @param format the format version, currently 1
+ * @param version the slot map version
+ * @param begun when the nodes started their snapshots, in ISO 8601
+ * @param ended when all RDBs were complete, in ISO 8601
+ * @param dumps one RDB for each shard
+ * @param declared the managed users, settings and functions; null in a manifest of the first release, and for plain RDB
+ *     files
  */
 public record Manifest(int format, long version, String begun, String ended, List<Dump> dumps, Declarations declared) {
-    /** Its name beside the dumps. */
+    /** The file name of the manifest, which is stored next to the RDBs. */
     public static final String NAME = "manifest.json";
 
-    /** The form that this release writes. */
+    /** The format that this release writes. */
     static final int FORMAT = 1;
 
     private static final ObjectMapper JSON = new ObjectMapper()
@@ -34,18 +35,18 @@ public record Manifest(int format, long version, String begun, String ended, Lis
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /**
-     * The dump of one shard.
+     * Describes the RDB of one shard.
      *
-     * @param shard its id then
-     * @param slots that it owned, as {@code 0-5460}: what the dump holds of others does not count
-     * @param files names of the files that make up the dump, in their order
-     * @param bytes of all files
-     * @param sha256 of all files, one behind the other; empty when it is not known
-     * @param node where it was taken
-     * @param role of that node
-     * @param server name and version
-     * @param history replication id at that moment
-     * @param offset in that history
+     * @param shard the shard's ID at the time of the backup
+     * @param slots the slots that the shard owned, such as {@code 0-5460}; keys of other slots in the RDB are ignored
+     * @param files the names of the files that make up the RDB, in order
+     * @param bytes the total size of the files
+     * @param sha256 the hash of the concatenated files; empty if unknown
+     * @param node the address of the node that provided the RDB
+     * @param role the role of that node
+     * @param server the server's name and version
+     * @param history the replication ID at the time of the snapshot
+     * @param offset the replication offset of the snapshot
      */
     public record Dump(
             String shard,
@@ -108,12 +109,12 @@ public record Manifest(int format, long version, String begun, String ended, Lis
         }
     }
 
-    /** As JSON. */
+    /** Returns the manifest as JSON. */
     public String json() {
         try {
             return JSON.writeValueAsString(this);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a manifest is always to be written", e);
+            throw new IllegalStateException("the manifest cannot be serialized", e);
         }
     }
 
@@ -127,7 +128,7 @@ public record Manifest(int format, long version, String begun, String ended, Lis
         }
     }
 
-    /** Of all dumps. */
+    /** Returns the total size of all RDBs. */
     public long bytes() {
         return dumps.stream().mapToLong(Dump::bytes).sum();
     }

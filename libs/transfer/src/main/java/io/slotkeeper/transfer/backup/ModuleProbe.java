@@ -43,7 +43,7 @@ final class ModuleProbe implements RestoreInput.Sink {
         String type = target.owner(key.slot()) + HexFormat.of().formatHex(key.payload(), 0, TYPE_BYTES);
         if (!loadable.containsKey(type) && loadable.size() < MAX_PROBES) {
             Answer answer = target.patiently(() -> probe(key));
-            // BUSYKEY and redirections come before the value is parsed, so they say nothing about its type.
+            // BUSYKEY and redirections are returned before the value is parsed, so they prove nothing about its type.
             if (!answer.isError() || RestoreFailure.isUnreadable(answer)) {
                 loadable.put(type, !answer.isError());
             }

@@ -44,7 +44,8 @@ public final class Restore {
     /**
      * Runs the restore.
      *
-     * @throws CommandFailure if it is refused or cannot finish; the message says whether the cluster has changed
+     * @throws CommandFailure if the restore is refused or cannot finish; the message states whether the cluster has
+     *     changed
      */
     public RestoreResult run(BackupSource source) {
         try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
@@ -112,19 +113,22 @@ public final class Restore {
         }
     }
 
-    /** Returns whether a primary had failed. */
+    /** Restores again the slots that may have lost keys. Returns whether there were any. */
     private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch)
             throws IOException, InterruptedException {
         boolean repaired = false;
         for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
-            listener.accept("A primary was replaced or restarted. Restoring the keys that it may lack again.");
+            listener.accept("A primary was replaced or restarted and may have lost keys. Restoring its slots again.");
             copy(plan, target, lost, new RestoreCount(), message -> {});
             repaired = true;
         }
         return repaired;
     }
 
-    /** @param doubtful slots whose keys may still have their values from before the restore; elsewhere only clients have changed them */
+    /**
+     * @param doubtful slots whose keys may still have their values from before the restore; in other slots, only
+     *     clients have changed keys
+     */
     private void copy(
             RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages)
             throws IOException, InterruptedException {
@@ -136,7 +140,10 @@ public final class Restore {
         plan.input().read(() -> new KeyWriter(target, replace ? doubtful : SlotSet.empty(), counted), plan.inOrder());
     }
 
-    /** DBSIZE is cheap but not exact while slots move, so a shortfall is confirmed key by key. */
+    /**
+     * Checks that the cluster holds the keys. DBSIZE is cheap but inexact while slots move, so a shortfall is confirmed
+     * key by key.
+     */
     private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch)
             throws IOException, InterruptedException {
         long keys = new RestoreMark(target).otherKeys();

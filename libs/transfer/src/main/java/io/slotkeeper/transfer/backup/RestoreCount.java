@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.backup;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What happened to the keys that were sent. Thread-safe. */
+/** Counts the outcomes of the keys that were sent. Thread-safe. */
 final class RestoreCount {
     final LongAdder restored = new LongAdder();
     /** Keys that already existed and stay unchanged. */

@@ -5,39 +5,39 @@ import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
 import java.util.Set;
 
-/** Keys cannot be restored, and waiting does not help. */
+/** A permanent failure to restore keys, which no retry can fix. */
 public final class RestoreFailure extends IOException {
     private static final long serialVersionUID = 1L;
-    /** Time and other nodes change nothing about them. */
+    /** The error codes that neither waiting nor another node can fix. */
     private static final Set<String> FINAL = Set.of("OOM", "NOPERM", "NOAUTH", "WRONGPASS", "ERR");
 
-    /** In words of one's own. */
+    /** Creates a failure with the given message. */
     public RestoreFailure(String message) {
         super(message);
     }
 
-    /** A node said so. */
+    /** Creates a failure from a node's error reply. */
     public RestoreFailure(ShardNode node, Answer error) {
         super(
                 error.code().equals("OOM")
-                        ? node + " is full: raise its maxmemory, or give the cluster another shard"
+                        ? node + " is out of memory: raise its maxmemory, or add a shard to the cluster"
                         : node + " refuses a key: " + error.text());
     }
 
-    /** The command's own heap is full. */
+    /** Returns the failure for an exhausted heap of this process. */
     public static IOException of(OutOfMemoryError full) {
         return new IOException(
-                "a value does not fit into the memory of this command: give it more, as by SLOTKEEPER_JAVA_OPTS=-Xmx8g",
+                "a value does not fit into the heap of this command: raise the limit, for example with SLOTKEEPER_JAVA_OPTS=-Xmx8g",
                 full);
     }
 
-    /** Whether the server is too old for a value. */
+    /** Returns whether the server could not parse a value, typically because the server is too old for it. */
     public static boolean isUnreadable(Answer answer) {
         return answer.isError()
                 && (answer.text().contains("DUMP payload") || answer.text().contains("Bad data format"));
     }
 
-    /** Whether this answer would come again. */
+    /** Returns whether a retry would get the same error. */
     public static boolean isFinal(Answer answer) {
         return FINAL.contains(answer.code());
     }

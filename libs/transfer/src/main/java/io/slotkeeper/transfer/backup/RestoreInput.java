@@ -13,13 +13,16 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * The selected keys of a backup that has been parsed once, for further passes over them.
+ * The selected keys of a backup that has already been parsed once, for further passes over them.
  *
- * @param crew runs the passes, one thread for each RDB
+ * @param crew runs the passes, with one thread for each RDB
  */
 record RestoreInput(BackupSource source, Selection selection, BackupContents contents, Crew crew) {
     private static final int MIB = 1 << 20;
-    /** The previous value, the chunks of the next one, their concatenation, and a converted copy. */
+    /**
+     * How many copies of a value the heap must hold: the previous value, the chunks of the next one, their
+     * concatenation, and a converted copy.
+     */
     private static final int COPIES_OF_A_VALUE = 4;
 
     /** Receives the selected keys of one RDB, with their payloads. */
@@ -31,8 +34,8 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
     }
 
     /**
-     * Passes the selected keys, including expired ones, to one sink for each RDB. RDBs with large values take turns so that these fit into
-     * the heap.
+     * Passes the selected keys, including expired ones, to one sink for each RDB. RDBs with large values are read one
+     * after another, so that the values fit into the heap.
      *
      * @param inOrder whether each RDB is finished before the next one starts
      */

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The key that identifies the backup of an unfinished full restore. It keeps a resumed restore from mixing two backups. A user who may not
- * access the key restores without it.
+ * The marker key that identifies the backup of an unfinished full restore. It keeps a resumed restore from mixing two
+ * backups. If the ACL user may not access the key, the restore runs without it.
  */
 record RestoreMark(RestoreTarget target) {
     private static final String KEY = TransferMark.RESTORE.key();
@@ -20,13 +20,13 @@ record RestoreMark(RestoreTarget target) {
         return run("GET", KEY).filter(answer -> !answer.isAbsent()).map(Answer::text);
     }
 
-    /** Counts the keys of the cluster, without this one. */
+    /** Counts the keys of the cluster, excluding the marker. */
     long otherKeys() throws IOException {
         return target.keys() - (read().isPresent() ? 1 : 0);
     }
 
     void write(String backupId) throws IOException {
-        // Only if it can be removed later.
+        // Write the marker only if the user is also allowed to delete it.
         if (run("DEL", KEY).isPresent()) {
             run("SET", KEY, backupId);
         }

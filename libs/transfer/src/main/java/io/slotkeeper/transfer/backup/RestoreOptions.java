@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a restore is asked to do.
+ * The options of a restore.
  *
- * @param match only keys that match this glob pattern
- * @param slots only keys of these slots
- * @param flags further choices
- * @param skippedSettings declared settings of the backup that are not restored
+ * @param match restore only keys that match this glob pattern
+ * @param slots restore only keys of these slots
+ * @param flags the boolean options
+ * @param skippedSettings managed settings of the backup that are not restored
  */
 public record RestoreOptions(
         Optional<String> match, Optional<SlotSet> slots, Set<Flag> flags, Set<String> skippedSettings) {
@@ -31,12 +31,18 @@ public record RestoreOptions(
         return flags.contains(flag);
     }
 
-    /** Whether only some keys are restored. The cluster may then hold other keys, and its users and settings stay as they are. */
+    /**
+     * Returns whether only some keys are restored. The cluster may then hold other keys, and its users and settings
+     * stay unchanged.
+     */
     boolean isPartial() {
         return match.isPresent() || slots.isPresent();
     }
 
-    /** Whether this is {@code --match '*'}, which continues an interrupted restore in scripts that predate {@code --resume}. */
+    /**
+     * Returns whether this is {@code --match '*'}, which continues an interrupted restore in scripts that predate
+     * {@code --resume}.
+     */
     boolean matchesEverything() {
         return slots.isEmpty() && match.equals(Optional.of("*"));
     }

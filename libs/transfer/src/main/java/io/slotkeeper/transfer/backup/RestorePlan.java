@@ -4,11 +4,11 @@ import io.slotkeeper.transfer.node.ShardMap;
 import java.util.function.Predicate;
 
 /**
- * What a restore will do. {@link RestorePlanner} has checked all of it.
+ * The steps of a restore, after {@link RestorePlanner} has checked them.
  *
- * @param full whether the whole backup is restored, as opposed to chosen keys
+ * @param full whether the whole backup is restored, as opposed to selected keys
  * @param functionShards the shards that get the function libraries
- * @param declarations what is declared after the keys
+ * @param declarations the users, settings and functions that are applied after the keys
  * @param inOrder whether the RDB files share keys, so that their order matters
  */
 record RestorePlan(

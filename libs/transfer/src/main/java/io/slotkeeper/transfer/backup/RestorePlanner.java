@@ -13,12 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Parses a backup and checks it against the cluster. It changes nothing.
+ * Parses a backup and checks it against the cluster, without changing anything.
  *
  * <pre>
- * always refused          a damaged backup, keys in the cluster, other databases, too little memory, a value above proto-max-bulk-len
- * refused without force   values, functions or declarations that the servers cannot hold; a declared maxmemory that is too small;
- *                         the base of an AOF; files that share keys; resuming with a different backup
+ * always refused            a damaged backup; a cluster that holds keys; keys in other databases; too little memory;
+ *                           a value above proto-max-bulk-len
+ * refused without --force   values, functions, users or settings that the servers cannot hold; a saved maxmemory that
+ *                           is too small; the base of an AOF; files that share keys; resuming with a different backup
  * </pre>
  */
 final class RestorePlanner {
@@ -35,7 +36,7 @@ final class RestorePlanner {
         this.listener = listener;
     }
 
-    /** Returns the plan, or throws with the reasons against it. */
+    /** Returns the plan, or throws with the reasons why the restore is refused. */
     RestorePlan plan(BackupSource source, Crew crew) throws IOException, InterruptedException {
         requireEmptyCluster();
         KeyTally tally = new KeyTally(target);

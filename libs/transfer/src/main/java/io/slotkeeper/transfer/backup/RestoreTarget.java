@@ -22,13 +22,16 @@ import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster that is filled. For all threads. */
+/** The destination cluster of a restore or an import. Thread-safe. */
 public final class RestoreTarget {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreTarget.class);
     private static final long FRESH_NANOS = 100_000_000;
     private static final long PAUSE_MILLIS = 100;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-    /** Outlasts a failover, and soon tells whoever cannot reach the nodes at all. */
+    /**
+     * The retry timeout of the first request. It outlasts a failover, but fails soon if the nodes are not reachable at
+     * all.
+     */
     private static final long FIRST_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final String LONGEST = "proto-max-bulk-len";
@@ -44,20 +47,20 @@ public final class RestoreTarget {
     private long readNanos;
 
     /**
-     * What can be done again when it has failed.
+     * An action that can be repeated after a failure.
      *
      * @param <T> its result
      */
     @FunctionalInterface
     public interface Attempt<T> {
-        /** Looks the nodes up anew. */
+        /** Runs the action. It must look up its nodes again on every call. */
         T run() throws IOException, InterruptedException;
     }
 
     /**
-     * Asks where the slots are.
+     * Fetches the slot map and reads the servers' limits and versions.
      *
-     * @throws CommandFailure if some have no owner
+     * @throws CommandFailure if some slots have no owner
      */
     public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
         this.client = client;
@@ -76,17 +79,20 @@ public final class RestoreTarget {
         this.clockOffsetMillis = offset;
     }
 
-    /** The encodings that all primaries can load. */
+    /** Returns the encodings that all primaries can load. */
     public RdbDialect dialect() {
         return dialect;
     }
 
-    /** The time on the slowest clock among this machine and the primaries, so that no key is skipped as expired too early. */
+    /**
+     * Returns the time on the slowest clock among this machine and the primaries, so that no key is skipped as expired
+     * too early.
+     */
     long nowMillis() {
         return System.currentTimeMillis() + clockOffsetMillis;
     }
 
-    /** Users without the right to ask have the usual limit. */
+    /** Reads {@code proto-max-bulk-len}. The Redis default is assumed if the user may not run {@code CONFIG GET}. */
     private long longest() throws IOException {
         String value = within(FIRST_PATIENCE_NANOS, () -> {
             try (NodeLink link = open(shards().get(0))) {
@@ -96,7 +102,10 @@ public final class RestoreTarget {
         return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : USUAL_LONGEST;
     }
 
-    /** Tries again for a minute, with a new slot map: a primary that is fenced or replaced just now is no reason to end hours of work. */
+    /**
+     * Runs an action and retries it for up to a minute with a refreshed slot map. A primary that is briefly fenced or
+     * replaced must not abort hours of work.
+     */
     public <T> T patiently(Attempt<T> attempt) throws IOException {
         return within(PATIENCE_NANOS, attempt);
     }
@@ -112,14 +121,14 @@ public final class RestoreTarget {
                     if (isFinal(e) || System.nanoTime() - failedNanos.getAsLong() > nanos) {
                         throw e;
                     }
-                    // The node, or its successor, may answer by then.
+                    // Give the node, or its successor, time to become available.
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                     refresh();
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a node was waited for");
+            throw new InterruptedIOException("interrupted while waiting for a node");
         }
     }
 
@@ -129,7 +138,7 @@ public final class RestoreTarget {
                 || (failure instanceof RefusedByNodeException refused && (refused.isForGood() || refused.isFull()));
     }
 
-    /** A connection to whoever is its primary by now. */
+    /** Opens a connection to the shard's current primary. */
     public NodeLink open(ShardMap.Shard shard) throws IOException {
         ShardNode primary = shards().stream()
                 .filter(now -> now.id().equals(shard.id()))
@@ -144,19 +153,18 @@ public final class RestoreTarget {
     }
 
     /**
-     * Complains about a value that every server would refuse, closing the connection.
+     * Throws if a value exceeds {@code proto-max-bulk-len}. A server would refuse such a value and close the
+     * connection.
      *
-     * @param size of its dump
+     * @param size the size of the {@code DUMP} payload
      */
     public void requireTakes(byte[] key, long size) throws RestoreFailure {
         if (size > longest) {
-            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size
-                    + " bytes, and the servers take no more than their " + LONGEST + " " + longest
-                    + ": raise it at all nodes, as by `slotkeeper settings set " + LONGEST + " " + size + "`");
+            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size + " bytes, which exceeds the servers' " + LONGEST + " of " + longest + ": raise it on all nodes, for example with `slotkeeper settings set " + LONGEST + " " + size + "`");
         }
     }
 
-    /** How to connect to its nodes. */
+    /** Returns the settings for connecting to the nodes. */
     public NodeAccess access() {
         return access;
     }
@@ -167,21 +175,24 @@ public final class RestoreTarget {
         readNanos = System.nanoTime();
     }
 
-    /** Asks again where the slots are. A shard that has no primary now will have one soon. */
+    /**
+     * Fetches the slot map again, unless it was just fetched. If a shard has no primary at the moment, the previous map
+     * stays in use.
+     */
     public void refresh() {
         if (isOld()) {
             presentShards();
         }
     }
 
-    /** Asks however lately that was done; as they were if no coordinator answers. */
+    /** Fetches the slot map now and returns its shards. Returns the previous shards if the fetch fails. */
     public List<ShardMap.Shard> presentShards() {
         try {
             ShardMap fresh = ShardMap.of(client);
             take(fresh);
             return fresh.shards();
         } catch (CommandFailure e) {
-            LOG.debug("The slot map stays as it was", e);
+            LOG.debug("Could not refresh the slot map; keeping the previous one", e);
             return shards();
         }
     }
@@ -190,17 +201,17 @@ public final class RestoreTarget {
         return System.nanoTime() - readNanos > FRESH_NANOS;
     }
 
-    /** The primary that takes the keys of a slot. */
+    /** Returns the primary that owns a slot. */
     public synchronized ShardNode owner(int slot) {
         return owners[slot].primary();
     }
 
-    /** As they were when somebody asked last. */
+    /** Returns the shards of the most recently fetched slot map. */
     public synchronized List<ShardMap.Shard> shards() {
         return map.shards();
     }
 
-    /** How many keys there are, in all shards. */
+    /** Returns the number of keys in all shards. */
     public long keys() throws IOException {
         long keys = 0;
         for (ShardMap.Shard shard : shards()) {
@@ -209,7 +220,7 @@ public final class RestoreTarget {
         return keys;
     }
 
-    /** Asks a shard's primary over a connection of its own. */
+    /** Runs a command on a shard's primary over a new connection, with retries. */
     public Answer ask(ShardMap.Shard shard, String... words) throws IOException {
         return patiently(() -> {
             try (NodeLink link = open(shard)) {

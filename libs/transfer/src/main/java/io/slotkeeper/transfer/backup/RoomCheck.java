@@ -5,7 +5,10 @@ import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Refuses a restore that cannot fit into a shard. It works with lower bounds, so it never refuses one that fits. */
+/**
+ * Refuses a restore that cannot fit into a shard's memory. It uses lower bounds, so it never refuses a restore that
+ * fits.
+ */
 final class RoomCheck {
     private final RestoreTarget target;
     private final RestoreInput input;
@@ -25,22 +28,17 @@ final class RoomCheck {
             long used = memory.number("used_memory");
             long limit = memory.number("maxmemory");
             if (incoming.of(shard.slots()) > 0 && exceeds(shard, used, limit)) {
-                throw new RestoreFailure("shard " + shard.id() + " gets at least " + incoming.of(shard.slots())
-                        + " bytes, and has " + Math.max(0, limit - used) + " left of its maxmemory of " + limit
-                        + ". Raise maxmemory, or add shards");
+                throw new RestoreFailure("shard " + shard.id() + " would receive at least " + incoming.of(shard.slots()) + " bytes, but has only " + Math.max(0, limit - used) + " left of its maxmemory of " + limit + ". Raise maxmemory, or add shards");
             }
         }
     }
 
-    /** Returns why a {@code maxmemory} from the backup is too small for this cluster; empty if it may be enough. */
+    /** Returns why a {@code maxmemory} from the backup is too small for this cluster, or empty if it may be enough. */
     Optional<String> objectionTo(long limit) throws IOException, InterruptedException {
         for (ShardMap.Shard shard : target.shards()) {
             long used = target.ask(shard, "INFO", "memory").number("used_memory");
             if (exceeds(shard, used, limit)) {
-                return Optional.of("The backup declares maxmemory " + limit + ", but shard " + shard.id()
-                        + " needs at least "
-                        + (used + incoming.of(shard.slots())) + " bytes, so it would evict keys or refuse writes."
-                        + " Add --skip-setting maxmemory to keep the limit of this cluster.");
+                return Optional.of("The backup sets maxmemory " + limit + ", but shard " + shard.id() + " needs at least " + (used + incoming.of(shard.slots())) + " bytes, so it would evict keys or refuse writes." + " Add --skip-setting maxmemory to keep the limit of this cluster.");
             }
         }
         return Optional.empty();

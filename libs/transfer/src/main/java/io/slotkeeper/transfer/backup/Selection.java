@@ -5,7 +5,7 @@ import io.slotkeeper.transfer.rdb.DumpedKey;
 import java.util.Optional;
 
 /**
- * Which keys of an RDB are restored: those of database 0 that are in the chosen slots and match the pattern.
+ * Selects the keys of an RDB to restore: those in database 0 that are in the chosen slots and match the pattern.
  *
  * @param pattern empty for all keys
  */

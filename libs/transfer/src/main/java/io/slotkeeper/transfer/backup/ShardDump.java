@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The dump of one shard, as a replica gets it when it begins anew: the state of one moment, sent straight from memory. Taken from a replica
- * that has all that its primary had when this began; else from the primary.
+ * The RDB of one shard, obtained by a full sync: a point-in-time snapshot that is streamed from memory. It is taken
+ * from a replica that has caught up with the primary's offset at the start of the backup, or else from the primary.
  *
- * <p>Nodes of a cluster that Slotkeeper is in charge of hold back such copies, since a replica could lose newer data by one. A node is told to
- * begin with this one, and holds back all others again as soon as it has.
+ * <p>Nodes that Slotkeeper manages may block full syncs, because a full sync could overwrite newer data on a replica.
+ * This class lifts the block on a replica for its own sync, and restores it as soon as the sync has started. It never
+ * lifts the block on a primary.
  */
 final class ShardDump implements Closeable {
     private static final int CATCH_UP_POLLS = 50;
@@ -38,9 +39,9 @@ final class ShardDump implements Closeable {
     }
 
     /**
-     * Finds a node and connects to it.
+     * Chooses a node and connects to it.
      *
-     * @throws IOException if no node of the shard can give a dump now
+     * @throws IOException if no node of the shard can provide an RDB now
      */
     static ShardDump prepare(ShardMap.Shard shard, NodeAccess access) throws IOException, InterruptedException {
         ShardDump dump = new ShardDump(shard, access);
@@ -62,7 +63,10 @@ final class ShardDump implements Closeable {
         HalfMovedSlots.requireNone(primary.node(), primary.ask("CLUSTER", "NODES"));
     }
 
-    /** Offsets say nothing across histories: somebody may have told it to follow another shard's primary. */
+    /**
+     * Waits until the replica has reached the primary's offset, and keeps the connection if it does. The replication
+     * IDs must match too, because the replica may have been pointed at another shard's primary.
+     */
     private boolean isCaughtUp(ShardNode replica, Answer wanted) throws InterruptedException {
         NodeLink there = null;
         try {
@@ -82,7 +86,7 @@ final class ShardDump implements Closeable {
             there.close();
             return false;
         } catch (IOException e) {
-            // Another node may do: the primary at last, whose failure is told.
+            // Try the next node. The primary is tried last, and its failure is reported.
             if (there != null) {
                 there.close();
             }
@@ -90,11 +94,11 @@ final class ShardDump implements Closeable {
         }
     }
 
-    /** Has the node begin; done when its memory is as it will be saved. */
+    /** Requests the full sync, and returns once the node has taken its snapshot. */
     void start() throws IOException {
         server = version(link.require("INFO", "server"));
         usedMemory = link.require("INFO", "memory").number("used_memory");
-        // Older servers do not know this one, and send what is written meanwhile as well; it is not read.
+        // Older servers lack rdb-only and also send the replication stream, which is not read.
         link.ask("REPLCONF", "rdb-only", "1");
         FullCopy.acceptValkeyFormat(link);
         try (NodeLink control = NodeLink.open(link.node(), access)) {
@@ -102,8 +106,7 @@ final class ShardDump implements Closeable {
             boolean held = SyncGuard.parse(delay).awaitsLeader();
             if (held && !fromReplica) {
                 throw new IOException(
-                        link.node() + " holds back copies until its data has been compared with its replicas':"
-                                + " `slotkeeper status` says what it waits for");
+                        link.node() + " blocks full syncs until its data has been compared with its replicas' data;" + " see `slotkeeper status` for details");
             }
             if (held) {
                 control.require("CONFIG", "SET", SyncGuard.SETTING, SyncGuard.OPEN.value());
@@ -116,7 +119,7 @@ final class ShardDump implements Closeable {
                 }
             }
         }
-        // Keys may have begun to leave since this was prepared.
+        // A key-by-key migration may have started since prepare().
         try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
             requireWholeSlots(primary);
         }
@@ -132,7 +135,7 @@ final class ShardDump implements Closeable {
         return copy.open(arrivals);
     }
 
-    /** The memory use of the node, as an estimate of the size of its RDB. */
+    /** Returns the memory use of the node, as an estimate of the size of its RDB. */
     long usedMemory() {
         return usedMemory;
     }
@@ -141,7 +144,7 @@ final class ShardDump implements Closeable {
         return shard;
     }
 
-    /** What the manifest says of it. */
+    /** Returns the manifest entry for this RDB. */
     Manifest.Dump describe(List<String> files, long bytes, String sha256) {
         return new Manifest.Dump(
                 shard.id(),
@@ -156,7 +159,7 @@ final class ShardDump implements Closeable {
                 copy.offset());
     }
 
-    /** Where it comes from, for people. */
+    /** Returns the role and address of the node, for messages. */
     @Override
     public String toString() {
         return (fromReplica ? "replica " : "primary ") + link.node();

@@ -15,13 +15,15 @@ final class SyncPayload extends InputStream {
 
     private final NodeLink link;
     private final FullCopy.Arrivals arrivals;
-    /** The bytes that follow the RDB of a diskless sync; empty if the length is known. */
+    /** The EOF marker that follows the RDB of a diskless sync; empty if the length is known. */
     private final byte[] mark;
 
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private long unreceived;
     private int position;
-    /** The buffer holds RDB bytes up to here. The bytes from here to {@link #filled} may be the start of the mark. */
+    /**
+     * The buffer holds RDB bytes up to here. The bytes from here to {@link #filled} may be the start of the EOF marker.
+     */
     private int limit;
 
     private int filled;

@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.backup;
 
 import java.util.concurrent.TimeUnit;
 
-/** Lets so many bytes pass in a second, of all threads together. */
+/** Limits the bytes per second of all threads together. */
 final class Throttle {
     private static final double NANOS = 1e9;
 
@@ -14,7 +14,7 @@ final class Throttle {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Waits until they may pass. */
+    /** Blocks until this many bytes may be transferred. */
     void pass(int bytes) throws InterruptedException {
         if (bytesPerSecond > 0) {
             TimeUnit.NANOSECONDS.sleep(reserve(bytes));

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The keys that mark a cluster whose data is incomplete because an import or a restore has not finished. */
+/** The marker keys that show that a cluster's data is incomplete because an import or a restore has not finished. */
 public enum TransferMark {
     IMPORT("slotkeeper:import", "an import"),
     RESTORE("slotkeeper:restore", "a restore");
@@ -30,12 +30,12 @@ public enum TransferMark {
         return Optional.empty();
     }
 
-    /** The name of the key. */
+    /** Returns the name of the key. */
     public String key() {
         return key;
     }
 
-    /** The warning for a backup that contains this key. */
+    /** Returns the warning for a backup that contains this key. */
     String warning() {
         return "Warning: the backup may lack data because " + label
                 + " had not finished when it was taken (it contains the key " + key + ").";

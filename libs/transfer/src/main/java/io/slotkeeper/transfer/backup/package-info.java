@@ -1,5 +1,6 @@
 /**
- * Backups of a whole cluster: each shard's dump as a replica would get it, with a manifest that is written last; and the way back into a
- * cluster of any shape. Talks to the nodes directly, as {@code redis-cli --rdb} does. Methods block.
+ * Backs up a whole cluster, and restores a backup into a cluster with any number of shards. A backup consists of one
+ * RDB for each shard, obtained by a full sync, and a manifest that is written last. The classes connect to the nodes
+ * directly, like {@code redis-cli --rdb}. Methods block.
  */
 package io.slotkeeper.transfer.backup;

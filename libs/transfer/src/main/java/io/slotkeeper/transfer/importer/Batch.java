@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Plans what has to be done for consecutive commands of the stream: which are replayed, and which keys are read again. */
+/**
+ * Plans the work for consecutive commands of the replication stream: which commands are replayed, and which keys are
+ * read again.
+ */
 final class Batch implements StreamMeaning.Listener {
     private static final int SET_WITH_TTL = 5;
 
@@ -26,10 +29,10 @@ final class Batch implements StreamMeaning.Listener {
     private boolean functionsTouched;
 
     /**
-     * An empty batch.
+     * Creates an empty batch.
      *
-     * @param imported which keys are imported from this server
-     * @param database the one that the first command is for
+     * @param imported selects the keys that are imported from this server
+     * @param database the database that the first command applies to
      */
     Batch(Databases databases, Predicate<SourceKey> imported, LargeKeys large, CommandKeys keys, int database) {
         this.databases = databases;
@@ -51,7 +54,7 @@ final class Batch implements StreamMeaning.Listener {
         database = number;
     }
 
-    /** Whether the current command has to be applied to this key. */
+    /** Returns whether the current command has to be applied to this key. */
     private boolean concerns(SourceKey key) throws IOException {
         return databases.takes(key.database())
                 && imported.test(key)
@@ -98,7 +101,10 @@ final class Batch implements StreamMeaning.Listener {
         return new Replay(key, command, keyIndex, true, large.expires(key), Optional.empty());
     }
 
-    /** The stream does not name the element, and the two lists may be on different shards. So the cluster's reply to the pop supplies it. */
+    /**
+     * Replays a list move as a pop and a push, because the two lists may be on different shards. The stream does not
+     * name the element, so it is taken from the cluster's reply to the pop.
+     */
     @Override
     public void moved(byte[] from, boolean fromLeft, byte[] to, boolean toLeft) throws IOException {
         SourceKey origin = new SourceKey(database, from);
@@ -129,7 +135,8 @@ final class Batch implements StreamMeaning.Listener {
     @Override
     public void allTouched() {
         allTouched = true;
-        // Copying all keys may miss one that is recreated meanwhile, whose commands would go to its former value.
+        // Copying all keys may miss a key that is recreated meanwhile. Its commands must not be replayed on its former
+        // value.
         large.clear();
     }
 
@@ -143,7 +150,7 @@ final class Batch implements StreamMeaning.Listener {
         return large.contains(new SourceKey(database, word));
     }
 
-    /** Omits commands for small keys that are read again anyway. */
+    /** Returns the commands to replay, without those for small keys that are read again anyway. */
     List<Replay> replays() {
         return replays.stream()
                 .filter(each -> each.tracked() || !reread.contains(each.key()))
@@ -154,7 +161,7 @@ final class Batch implements StreamMeaning.Listener {
         return reread;
     }
 
-    /** The offset after the last command that changed data; -1 if there was none. */
+    /** Returns the offset after the last command that changed data, or -1 if there was none. */
     long lastWrite() {
         return lastWrite;
     }
@@ -167,7 +174,7 @@ final class Batch implements StreamMeaning.Listener {
         return functionsTouched;
     }
 
-    /** The one that the next command is for. */
+    /** Returns the database that the next command applies to. */
     int database() {
         return database;
     }

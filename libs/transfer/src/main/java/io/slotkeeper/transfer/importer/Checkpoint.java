@@ -2,21 +2,24 @@ package io.slotkeeper.transfer.importer;
 
 import java.util.List;
 
-/** A place behind everything that the source had done at some moment. */
+/** A position that lies after all writes that the source had executed at some moment. */
 @FunctionalInterface
 interface Checkpoint {
-    /** How the cluster stands to it, from best to worst. */
+    /** The cluster's progress towards the checkpoint, from best to worst. */
     enum State {
-        /** Everything before it is in the cluster. */
+        /** All writes before the checkpoint are in the cluster. */
         REACHED,
         AHEAD,
-        /** It is in another stream than the one that is followed, as after a restart of the source: waiting is of no use. */
+        /**
+         * The checkpoint is not in the stream that is being followed, for example after a restart of the source. It
+         * will never be reached.
+         */
         STALE
     }
 
     State state();
 
-    /** Reached when all of them are. */
+    /** Returns a checkpoint that is reached when all of the given ones are. */
     static Checkpoint ofAll(List<Checkpoint> parts) {
         return () -> parts.stream().map(Checkpoint::state).max(State::compareTo).orElse(State.REACHED);
     }

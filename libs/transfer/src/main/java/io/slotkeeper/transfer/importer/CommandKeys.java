@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks the source which words of a command are keys. Falls back to a built-in list if the source refuses {@code COMMAND}. Used by one thread. */
+/**
+ * Asks the source which arguments of a command are keys. Falls back to a built-in list if the source refuses
+ * {@code COMMAND}. Used by one thread.
+ */
 final class CommandKeys {
     private static final byte[] COMMAND = RespWriter.bytes("COMMAND");
     private static final int FLAGS = 2;
@@ -26,14 +29,19 @@ final class CommandKeys {
         Answer ask(List<byte[]> words) throws IOException, InterruptedException;
     }
 
-    /** @param last counts from the end if it is negative */
+    /**
+     * @param last the index of the last key; it counts from the end if it is negative
+     */
     private record Range(int first, int last, int step) {}
 
     CommandKeys(Server server) {
         this.server = server;
     }
 
-    /** The indexes of all keys; empty if they depend on the arguments or are unknown. Costs one request per command name. */
+    /**
+     * Returns the indexes of all keys; empty if they depend on the arguments or are unknown. Costs one request per
+     * command name.
+     */
     List<Integer> indexes(StreamCommand command) throws IOException, InterruptedException {
         String name = command.name();
         if (!ranges.containsKey(name)) {
@@ -64,7 +72,10 @@ final class CommandKeys {
                 : Optional.of(range);
     }
 
-    /** The keys that this very command writes; empty if the server does not report them, as before Redis 7. Costs one request. */
+    /**
+     * Returns the keys that this particular command writes; empty if the server does not report them, as before Redis
+     * 7. Costs one request.
+     */
     List<byte[]> written(StreamCommand command) throws IOException, InterruptedException {
         List<byte[]> words = new ArrayList<>(List.of(COMMAND, RespWriter.bytes("GETKEYSANDFLAGS")));
         words.addAll(command.words());

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Makes keys of the cluster what they are at one server of the source at this moment. Used by one thread. */
+/** Copies the current state of keys from one source server to the cluster. Used by one thread. */
 final class Copier implements KeyReader.Receiver, Closeable {
     private static final long PAUSE_MILLIS = 100;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -56,7 +56,7 @@ final class Copier implements KeyReader.Receiver, Closeable {
         stale = large.stale();
     }
 
-    /** The large keys that were stale after the last {@link #apply}. May be called on any thread. */
+    /** Returns the large keys that were stale after the last {@link #apply}. May be called on any thread. */
     Set<SourceKey> staleKeys() {
         return stale;
     }
@@ -76,15 +76,17 @@ final class Copier implements KeyReader.Receiver, Closeable {
         keys.forEach(key -> large.mayContain(key, offset));
     }
 
-    /** Waits until all that was given to the cluster is there. */
+    /**
+     * Waits until the cluster has stored everything that was sent. Keys whose outcome is uncertain are copied again.
+     */
     void settle() throws IOException, InterruptedException {
         intake.settle();
         long progressNanos = System.nanoTime();
         while (intake.hasDoubtful()) {
             if (System.nanoTime() - progressNanos > PATIENCE_NANOS) {
-                throw new RestoreFailure("keys have been refused for a minute, at last by " + intake.trouble());
+                throw new RestoreFailure("the cluster has refused keys for a minute; the last error was: " + intake.trouble());
             }
-            // Whoever refuses keys may take them by then.
+            // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             target.refresh();
             Set<SourceKey> again = intake.takeDoubtful();
@@ -96,7 +98,7 @@ final class Copier implements KeyReader.Receiver, Closeable {
         }
     }
 
-    /** Copies all keys that belong into these slots, and deletes those that the source does not have. */
+    /** Copies all keys that belong to these slots, and deletes those that the source does not have. */
     void copyAll(SlotSet slots) throws IOException, InterruptedException {
         for (int database : databases.numbers()) {
             source.scan(database, keys -> copy(inSlots(keys, slots)));
@@ -118,7 +120,10 @@ final class Copier implements KeyReader.Receiver, Closeable {
         return inside;
     }
 
-    /** Deletes keys of these slots that the source does not have. A slot that moves meanwhile may take them to a shard that was listed before. */
+    /**
+     * Deletes the keys in these slots that the source does not have. Slots that migrate meanwhile are scanned again,
+     * because their keys may have moved to a shard that was already scanned.
+     */
     void sweep(SlotSet slots) throws IOException, InterruptedException {
         SlotSet left = slots;
         while (!left.isEmpty()) {
@@ -127,7 +132,7 @@ final class Copier implements KeyReader.Receiver, Closeable {
             for (ShardMap.Shard shard : shards) {
                 if (shard.slots().intersects(swept)) {
                     target.patiently(() -> {
-                        // A key that the source lacks is read again, since it may have come back meanwhile.
+                        // Read the key again instead of deleting it, because it may have been recreated meanwhile.
                         scanCluster(target, shard, swept, databases, keys -> copy(source.absent(keys)));
                         return null;
                     });

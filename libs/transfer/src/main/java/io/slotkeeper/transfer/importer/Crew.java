@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One follower for each server of the source, each with a thread of its own. */
+/** Runs one {@link Follower} for each source server, each on its own thread. */
 final class Crew implements Closeable {
     private static final long END_MILLIS = TimeUnit.SECONDS.toMillis(70);
 
@@ -24,14 +24,16 @@ final class Crew implements Closeable {
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private boolean closed;
 
-    /** Starts no thread yet. */
+    /** Creates the group. The threads start only in {@link #start}. */
     Crew(ImportContext context, SourceServers servers) {
         this.context = context;
         this.servers = servers;
         this.nodes = servers.nodes();
     }
 
-    /** @param rest whether the cluster may hold keys that the source does not have */
+    /**
+     * @param rest whether the cluster may hold keys that the source does not have
+     */
     void start(boolean rest) throws IOException, InterruptedException {
         for (SourceNode node : nodes) {
             followers.add(follower(node, rest));
@@ -51,7 +53,7 @@ final class Crew implements Closeable {
             if (e.isBusy() || !(e.isByCommand("PSYNC") || e.isByCommand("REPLCONF"))) {
                 throw e;
             }
-            context.report(e.getMessage() + ". So its keys are listed, and its notifications say what changes.");
+            context.report(e.getMessage() + ". Falling back to SCAN and keyspace notifications for this server.");
             return new NoticeFollower(context, servers, node);
         }
     }
@@ -70,7 +72,7 @@ final class Crew implements Closeable {
         }
     }
 
-    /** Complains when writes to the source may pass by the servers that are followed. */
+    /** Throws if writes to the source may bypass the servers that are being followed. */
     void requireInCharge() throws IOException, InterruptedException {
         for (Follower follower : followers) {
             follower.requireInCharge();
@@ -81,7 +83,7 @@ final class Crew implements Closeable {
         return nodes;
     }
 
-    /** Complains when one has failed. */
+    /** Throws if a follower has failed or a source server has lost data. */
     void requireAll() throws IOException {
         servers.requireContinuous();
         Exception found = failure.get();
@@ -93,7 +95,7 @@ final class Crew implements Closeable {
         }
     }
 
-    /** Whether all is there that the source held at the beginning. */
+    /** Returns whether the initial copy is complete on all servers. */
     boolean hasCopied() {
         return followers.stream().allMatch(Follower::isCopied);
     }
@@ -130,7 +132,7 @@ final class Crew implements Closeable {
         return closed;
     }
 
-    /** Asks all servers how far they are now. */
+    /** Returns a checkpoint at the current position of all servers. */
     Checkpoint checkpoint() throws IOException, InterruptedException {
         List<Checkpoint> parts = new ArrayList<>();
         for (Follower follower : followers) {
@@ -139,7 +141,7 @@ final class Crew implements Closeable {
         return Checkpoint.ofAll(parts);
     }
 
-    /** Waits until nobody writes to the cluster any more. */
+    /** Stops all followers and waits until none of them writes to the cluster any more. */
     @Override
     public void close() throws IOException {
         closed = true;

@@ -9,14 +9,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Attempts the cut-over. Used by one thread.
+ * Attempts the cutover of an import. Used by one thread.
  *
  * <pre>
- * fence      the source refuses writes, for 5 s at most unless all steps succeed
- * catch up   the last changes arrive, and stale large keys are read
- * check      the keys are counted on both sides, or the verification is completed
- * commit     the marker key is deleted, and the fence stays
- * confirm    the source must still refuse writes
+ * fence      make the source refuse writes, for at most 5 s unless all steps succeed
+ * catch up   apply the last changes, and read the stale large keys
+ * check      count the keys on both sides, or complete the verification
+ * commit     delete the marker key, and make the fence permanent
+ * confirm    check that the source still refuses writes
  * </pre>
  */
 final class CutOver {
@@ -45,16 +45,21 @@ final class CutOver {
         this.mark = mark;
     }
 
-    /** Every attempt blocks the source's writers, so failed attempts are repeated less and less often. */
+    /**
+     * Returns whether the backoff since the last attempt has passed. The backoff grows, because every attempt blocks
+     * the source's writers.
+     */
     boolean isDue() {
         return System.nanoTime() - nextNanos >= 0;
     }
 
-    /** Empty if the attempt has to be repeated. The source accepts writes unless a result is returned. */
+    /**
+     * Runs one attempt. Returns empty if it has to be repeated. The source accepts writes unless a result is returned.
+     */
     Optional<Import.Result> attempt(Crew crew, Stability stability, Optional<Verification> verification)
             throws IOException, InterruptedException {
         ImportOptions options = context.options();
-        // The first count is slow in a cold JVM, and should not lengthen the pause.
+        // Warm up the key count: the first one is slow in a cold JVM, and must not lengthen the write pause.
         crew.persistentKeys();
         KeyCounts.inCluster(context.target());
         try (SourceFence fence = options.managed().writersStopped()
@@ -72,7 +77,7 @@ final class CutOver {
         }
         mark.write();
         nextNanos = System.nanoTime() + (FIRST_BACKOFF_NANOS << Math.min(failures++, MOST_DOUBLINGS));
-        context.report("The cut-over has to wait: not all changes came in time. The source accepts writes.");
+        context.report("The cutover is postponed, because the cluster did not catch up in time. The source accepts writes.");
         return Optional.empty();
     }
 
@@ -115,7 +120,7 @@ final class CutOver {
                 if (crew.staleKeys().isEmpty()) {
                     return true;
                 }
-                // Not earlier: the remaining commands could make a key stale again.
+                // Read stale keys only now; earlier, the remaining commands could have made them stale again.
                 crew.hurry(true);
             }
             crew.requireAll();
@@ -128,7 +133,10 @@ final class CutOver {
         }
     }
 
-    /** Notices keys that another client has deleted from the cluster. The source cannot count the keys that match a pattern. */
+    /**
+     * Counts the keys on both sides, to detect keys that another client has deleted from the cluster. The check is
+     * skipped with {@code --match}, because the source cannot count the keys that match a pattern.
+     */
     private boolean hasAllKeys(Crew crew, SourceFence fence) throws IOException, InterruptedException {
         if (context.databases().pattern().isPresent()) {
             return true;
@@ -141,11 +149,11 @@ final class CutOver {
         if (found >= expected || !fence.isShut()) {
             return found >= expected;
         }
-        String shortage = "the source has " + expected + " keys without a TTL, and the cluster only " + found;
+        String shortage = "the source has " + expected + " keys without a TTL, but the cluster has only " + found;
         if (recopies++ == MOST_RECOPIES) {
             throw new IOException(shortage + ". Stop all clients of the cluster, and add --verify to list the keys");
         }
-        context.report("All keys are copied again: " + shortage + ".");
+        context.report("Copying all keys again: " + shortage + ".");
         crew.copyAgain(SlotSet.all());
         return false;
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Which databases and keys of the source are imported. A cluster has only one, so the keys of all but one of them get a prefix: {@code 3=app3:}.
+ * Selects the databases and keys of the source to import. A cluster has only one database, so the keys of all imported
+ * databases but one need a prefix, as in {@code 3=app3:}.
  */
 public final class Databases {
     private static final byte[] NONE = {};
@@ -32,21 +33,20 @@ public final class Databases {
     }
 
     /**
-     * Reads rules of the form {@code NUMBER} or {@code NUMBER=PREFIX}; without any it is database 0.
+     * Parses rules of the form {@code NUMBER} or {@code NUMBER=PREFIX}. Without rules, database 0 is imported.
      *
-     * @throws IllegalArgumentException that says what is wrong with them
+     * @throws IllegalArgumentException if a rule is invalid; the message explains why
      */
     public static Databases parse(List<String> rules) {
         Databases databases = new Databases(!rules.isEmpty(), Optional.empty());
         for (String rule : rules.isEmpty() ? List.of("0") : rules) {
             String[] parts = rule.strip().split("=", 2);
             if (!parts[0].matches("[0-9]{1,5}")) {
-                throw new IllegalArgumentException("'" + rule + "' names no database: write 3, or 3=PREFIX");
+                throw new IllegalArgumentException("'" + rule + "' is not a database: use a number such as 3, or 3=PREFIX");
             }
             byte[] prefix = parts.length == 1 ? NONE : parts[1].getBytes(StandardCharsets.UTF_8);
             if (databases.prefixes.values().stream().anyMatch(other -> Arrays.equals(other, prefix))) {
-                throw new IllegalArgumentException("keys of two databases would get the same names: give database "
-                        + parts[0] + " a prefix of its own, as in " + parts[0] + "=db" + parts[0] + ":");
+                throw new IllegalArgumentException("keys of two databases would get the same names: give database " + parts[0] + " its own prefix, as in " + parts[0] + "=db" + parts[0] + ":");
             }
             databases.prefixes.put(Integer.valueOf(parts[0]), prefix);
         }
@@ -64,7 +64,10 @@ public final class Databases {
         return pattern;
     }
 
-    /** A marker key in the source belongs to an import into the source, and would replace the marker of this one. */
+    /**
+     * Returns whether a key is imported. A marker key in the source is skipped: it belongs to an import into the
+     * source, and would overwrite this import's marker.
+     */
     boolean selects(SourceKey key) {
         return matcher.test(key.name()) && !Arrays.equals(key.name(), ImportMark.KEY);
     }
@@ -74,35 +77,32 @@ public final class Databases {
     }
 
     /**
-     * Whether keys of a database are taken over.
+     * Returns whether the keys of a database are imported.
      *
-     * @throws IOException if nobody has said what is to become of this one
+     * @throws IOException if the database is not 0 and the operator has not chosen any databases
      */
     boolean takes(int database) throws IOException {
         boolean taken = prefixes.containsKey(database);
         if (!taken && !chosen) {
-            throw new IOException("the source has keys in database " + database
-                    + ", and a cluster has only one. Say which are wanted: --database 0 for that alone, or --database 0"
-                    + " --database " + database + "=PREFIX for both");
+            throw new IOException("the source has keys in database " + database + ", but a cluster has only one database. Choose what to import: --database 0 for database 0 only, or --database 0" + " --database " + database + "=PREFIX for both");
         }
         return taken;
     }
 
     /**
-     * What a key is called in the cluster.
+     * Returns the name that a key gets in the cluster.
      *
-     * @throws IOException if a key of another database may have that name
+     * @throws IOException if a key of another database may get the same name
      */
     byte[] nameOf(SourceKey key) throws IOException {
         byte[] name = prefixed(key);
         if (!canName(key)) {
-            throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database()
-                    + " has a name that keys of database " + databaseOf(name) + " get: choose another prefix");
+            throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database() + " would get a name that is reserved for keys of database " + databaseOf(name) + ": choose another prefix");
         }
         return name;
     }
 
-    /** Whether {@link #nameOf} has a name for it. */
+    /** Returns whether {@link #nameOf} would succeed for this key. */
     boolean canName(SourceKey key) {
         return prefixes.size() == 1 || databaseOf(prefixed(key)) == key.database();
     }
@@ -117,7 +117,7 @@ public final class Databases {
         return name;
     }
 
-    /** The key that has this name in the cluster; absent when none can have it. */
+    /** Returns the source key that gets this name in the cluster, or empty if no source key can get it. */
     Optional<SourceKey> keyOf(byte[] name) {
         int database = databaseOf(name);
         return database < 0
@@ -126,7 +126,7 @@ public final class Databases {
                         new SourceKey(database, Arrays.copyOfRange(name, prefixes.get(database).length, name.length)));
     }
 
-    /** The longest prefix counts; -1 when there is none. */
+    /** Returns the database with the longest matching prefix, or -1 if no prefix matches. */
     private int databaseOf(byte[] name) {
         return prefixes.entrySet().stream()
                 .filter(each -> startsWith(name, each.getValue()))

@@ -5,32 +5,35 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 
-/** Copies what one server of the source holds, and keeps up with it. {@link #run} has a thread of its own; everything else is for another one. */
+/**
+ * Copies the data of one source server and then applies its changes. {@link #run} runs on its own thread; all other
+ * methods are called from one other thread.
+ */
 interface Follower extends Closeable {
-    /** Works until it is closed. */
+    /** Copies and follows until the follower is closed. */
     void run() throws IOException, InterruptedException;
 
-    /** Whether all is there that the source held at the beginning. */
+    /** Returns whether the initial copy is complete. */
     boolean isCopied();
 
-    /** Asks the source how far it is now. */
+    /** Returns a checkpoint at the source's current position. */
     Checkpoint checkpoint() throws IOException, InterruptedException;
 
-    /** Complains unless all writes to its keys happen at the server that is followed. */
+    /** Throws unless the followed server receives all writes to its keys. */
     void requireInCharge() throws IOException, InterruptedException;
 
-    /** Has all keys of these slots copied again, since the cluster may have lost some. */
+    /** Schedules another copy of all keys in these slots, because the cluster may have lost some. */
     void copyAgain(SlotSet slots);
 
-    /** The large keys whose changes are not in the cluster yet. A checkpoint does not wait for them. */
+    /** Returns the large keys whose changes are not in the cluster yet. A checkpoint does not wait for them. */
     Set<SourceKey> staleKeys();
 
     /** While this is set, stale keys are read without delay. */
     void hurry(boolean on);
 
-    /** Asks the source how many keys without a TTL it has. */
+    /** Returns the number of keys without a TTL on the source. */
     long persistentKeys() throws IOException, InterruptedException;
 
-    /** About once a second, and more often during the cut-over. */
+    /** Keeps the connections alive. Called about once a second, and more often during the cutover. */
     void tick() throws IOException, InterruptedException;
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Gives every shard the libraries of functions that the source has. */
+/** Copies the source's function libraries to every shard. */
 final class Functions {
     private final SourceReader source;
     private final RestoreTarget target;
@@ -22,12 +22,15 @@ final class Functions {
         this.listener = listener;
     }
 
-    /** As they are now. Servers before Redis 7 have none; where asking is forbidden, that is told. */
+    /**
+     * Copies the libraries if they have changed. Servers before Redis 7 have none. If the user may not list them, the
+     * listener gets a warning.
+     */
     void copy() throws IOException, InterruptedException {
         copy(false);
     }
 
-    /** Also those that have not changed: a shard may have lost them. */
+    /** Copies the libraries even if they have not changed, because a shard may have lost them. */
     void copyAgain() throws IOException, InterruptedException {
         copy(true);
     }
@@ -48,7 +51,8 @@ final class Functions {
         Map<String, String> present = LibraryLoader.named(codes);
         if (!present.equals(copied) || (again && !present.isEmpty())) {
             LibraryLoader loader = new LibraryLoader(target, listener);
-            // First, also those that have changed: no function is taken while another library has one of its name.
+            // Delete removed and changed libraries first: a server refuses a function whose name exists in another
+            // library.
             loader.delete(copied.keySet().stream()
                     .filter(name -> !copied.get(name).equals(present.get(name)))
                     .toList());

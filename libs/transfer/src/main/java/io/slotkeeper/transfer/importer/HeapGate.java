@@ -6,9 +6,12 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 
-/** Lets only one thread at a time hold a large value, so that the heap does not depend on how many shards the source has. There is one per JVM. */
+/**
+ * Lets only one thread at a time hold a large value, so that the required heap does not depend on the number of source
+ * shards. There is one gate per JVM.
+ */
 final class HeapGate {
-    /** Values up to this size need no permission. */
+    /** Values up to this size need no permit. */
     static final long FREE_BYTES = 4 << 20;
 
     private static final Semaphore PERMIT = new Semaphore(1, true);
@@ -16,7 +19,7 @@ final class HeapGate {
 
     private HeapGate() {}
 
-    /** Waits for permission. Returns false if this thread already has it. */
+    /** Waits for the permit. Returns false if this thread already holds it. */
     static boolean enter() throws InterruptedIOException {
         if (Thread.currentThread().equals(holder)) {
             return false;
@@ -31,7 +34,7 @@ final class HeapGate {
         return true;
     }
 
-    /** Does nothing unless this thread has entered. */
+    /** Releases the permit. Does nothing unless this thread holds it. */
     static void leave() {
         if (Thread.currentThread().equals(holder)) {
             holder = null;
@@ -39,7 +42,10 @@ final class HeapGate {
         }
     }
 
-    /** An RDB stream, which does not announce the size of a value: the gate is entered once a value has turned out to be large. */
+    /**
+     * Wraps an RDB stream, which does not announce the size of a value. The gate is entered once a value has turned out
+     * to be large.
+     */
     static final class Input extends FilterInputStream {
         private long valueBytes;
 
@@ -57,7 +63,7 @@ final class HeapGate {
             return read;
         }
 
-        /** The caller no longer refers to the value that it has read. */
+        /** Releases the permit. Call it when the value that was read is no longer referenced. */
         void endValue() {
             valueBytes = 0;
             leave();

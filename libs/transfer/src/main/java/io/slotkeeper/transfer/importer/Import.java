@@ -17,26 +17,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One import.
+ * Runs one import from a live source into a cluster.
  *
  * <pre>
- * prepare   the source's servers are found; the cluster has to be empty, or to hold what an import has left ({@link Preflight})
- * copy      all keys of the source are copied; a marker key in the cluster shows that the import is unfinished
- * follow    changes are applied until the operator requests the cut-over
- * verify    optional ({@link Verification})
- * cut over  the source refuses writes, the last changes arrive, the marker is deleted ({@link CutOver})
+ * prepare   find the source's servers; the cluster must be empty or hold an unfinished import ({@link Preflight})
+ * copy      copy all keys; a marker key in the cluster shows that the import is unfinished
+ * follow    apply changes until the operator requests the cutover
+ * verify    optionally compare all keys ({@link Verification})
+ * cutover   fence the source, apply the last changes, and delete the marker ({@link CutOver})
  * </pre>
  *
- * <p>A primary of the cluster that is replaced, or restarts, may lack the last keys, so its slots are copied again. If the source changes its
- * primaries or slots, all keys are copied again, but only if it still has all that was imported ({@link SourceHistory}).
+ * <p>If a primary of the cluster is replaced or restarts, it may lack the most recent keys, so its slots are copied
+ * again. If the source changes its primaries or slots, all keys are copied again, but only if the source still has
+ * everything that was imported (see {@link SourceHistory}).
  */
 public final class Import {
     private static final long TICK_MILLIS = 50;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The cut-over begins when changes arrive within this time. */
+    /** The cutover starts only while the replication lag is below this value. */
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Within this time a source cluster names the new owner of a slot, or replaces a primary that has restarted empty. */
+    /**
+     * How long to wait for a source cluster to name the new owner of a slot, or to replace a primary that has restarted
+     * empty.
+     */
     private static final long SUCCESSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final ImportContext context;
@@ -50,20 +54,20 @@ public final class Import {
     private Crew crew;
     private LossWatch watch;
     private long beatNanos = System.nanoTime();
-    /** Counts the times that keys had to be copied again. Each one invalidates a verification. */
+    /** Counts how often keys had to be copied again. Each time invalidates a running verification. */
     private int recopies;
 
     /**
-     * The result of a cut-over.
+     * The result of a cutover.
      *
      * @param keys how many keys and changes were copied
-     * @param pauseMillis how long the source had refused writes when the cluster was complete
+     * @param pauseMillis how long the source had refused writes by the time the cluster was complete
      * @param present how many keys the cluster holds
-     * @param fenced the addresses of the servers that refuse writes now
+     * @param fenced the addresses of the source servers that now refuse writes
      */
     public record Result(long keys, double pauseMillis, long present, List<String> fenced) {}
 
-    /** Does nothing yet. */
+    /** Creates an import that starts with {@link #run}. */
     public Import(ImportOptions options, RestoreTarget target) {
         this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
         this.mark =
@@ -73,7 +77,7 @@ public final class Import {
         this.cutOver = new CutOver(context, mark);
     }
 
-    /** Requests the cut-over, which happens as soon as the cluster has caught up. May be called on any thread. */
+    /** Requests the cutover, which happens as soon as the cluster has caught up. May be called on any thread. */
     public void cutOver() {
         wanted.set(true);
     }
@@ -106,9 +110,9 @@ public final class Import {
     }
 
     /**
-     * Runs until the cut-over.
+     * Runs the import until the cutover is complete.
      *
-     * @throws CommandFailure if it cannot continue; the message describes the state of the cluster
+     * @throws CommandFailure if the import cannot continue; the message describes the state of the cluster
      */
     public Result run(ImportPlan plan) {
         boolean begun = false;
@@ -129,7 +133,7 @@ public final class Import {
             throw new CommandFailure(ExitCode.FAILED, explain(e, begun), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted. Go on with --resume.", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted. To continue, run again with --resume.", e);
         } finally {
             end();
             if (begun && !done) {
@@ -147,12 +151,10 @@ public final class Import {
                     + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
         if (failure instanceof Verification.DifferenceException) {
-            return "No cut-over: " + failure.getMessage()
-                    + ". The source accepts writes. Run again with --resume to copy" + " all keys again.";
+            return "The cutover was not performed: " + failure.getMessage() + ". The source accepts writes. Run again with --resume to copy all keys again.";
         }
         return begun
-                ? "The import has ended in the middle: " + failure.getMessage()
-                        + ". The cluster holds a part of the keys. When that is mended, go on with --resume."
+                ? "The import stopped before it was complete: " + failure.getMessage() + ". The cluster holds only some of the keys. Fix the cause, then run again with --resume."
                 : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
@@ -174,7 +176,7 @@ public final class Import {
         }
     }
 
-    /** A server that cannot be followed any more may have a successor, or its slots another owner. */
+    /** Follows the source. If a server fails, the import switches to its successor or to the new owner of its slots. */
     private Result followWhoeverServes(boolean verify) throws IOException, InterruptedException {
         while (true) {
             try {
@@ -214,7 +216,7 @@ public final class Import {
             }
             if (copied && !complete) {
                 mark.write();
-                context.report("All that the source held is here, and changes follow.");
+                context.report("The initial copy is complete, and changes follow continuously.");
             }
             complete = copied;
             if (wanted.get() && copied && lag.nanos() < CLOSE_NANOS && cutOver.isDue() && isStable()) {
@@ -234,12 +236,12 @@ public final class Import {
     }
 
     private String progress(boolean copied) {
-        String text = context.keys().get() + " keys and changes have come" + (copied ? "; " + lag + "." : ".");
+        String text = context.keys().get() + " keys and changes have come from the source" + (copied ? "; " + lag + "." : ".");
         int stale = crew.staleKeys().size();
         boolean waits = wanted.get() && copied && lag.nanos() >= CLOSE_NANOS;
         return text
-                + (waits ? " The cut-over waits until that is less than half a second." : "")
-                + (stale > 0 ? " Large keys that will be read again by the cut-over: " + stale + "." : "");
+                + (waits ? " The cutover waits until the lag is below half a second." : "")
+                + (stale > 0 ? " Large keys that will be read again by the cutover: " + stale + "." : "");
     }
 
     /** Does the periodic work that is due. */
@@ -255,26 +257,25 @@ public final class Import {
         }
     }
 
-    /** @return whether the source has other primaries, or other slots, than those that were followed */
+    /** Restarts the followers if the source's primaries or slots have changed, and returns whether they have. */
     private boolean turnToSuccessors() throws IOException, InterruptedException {
         Optional<List<SourceNode>> others = source.successorsOf(crew.nodes());
         if (others.isPresent()) {
             end();
             recopies++;
             SourceServers successors = SourceServers.continuing(servers.positions(), others.get(), context.options());
-            context.report("The source has other primaries, or other slots: all is copied again.");
+            context.report("The source's primaries or slots have changed. Copying all keys again.");
             start(successors, true);
         }
         return others.isPresent();
     }
 
-    /** @return whether the cluster has all that it was given */
+    /** Schedules another copy of slots that may have lost keys. Returns true if there are none. */
     private boolean requireNothingLost() throws IOException {
         SlotSet lost = watch.lost();
         if (!lost.isEmpty()) {
             recopies++;
-            context.report("A primary of the cluster is new or gone, or has restarted: the slots " + lost
-                    + " are copied again.");
+            context.report("A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost + " again.");
             crew.copyAgain(lost);
         }
         return lost.isEmpty();
@@ -284,20 +285,23 @@ public final class Import {
         return requireNothingLost() && source.confirms(crew.nodes());
     }
 
-    /** Also warms up the checks that are repeated while the source refuses writes. */
+    /**
+     * Checks that neither side has changed. This also warms up the checks that are repeated while the source refuses
+     * writes.
+     */
     private boolean isStable() throws IOException, InterruptedException {
         if (isUnchanged()) {
             return true;
         }
         if (source.isInDoubt()) {
-            // One of the servers may report the reason.
+            // A check of the individual servers may give a more specific error.
             crew.requireInCharge();
             source.requireAnswer();
         }
         return false;
     }
 
-    /** Empty if the cut-over has to be attempted again, with a new verification. */
+    /** Verifies the keys and attempts the cutover. Returns empty if both have to be repeated. */
     private Optional<Result> verifyAndCutOver() throws IOException, InterruptedException {
         Supervision supervision = new Supervision();
         try (Verification verification = new Verification(context, servers, supervision)) {
@@ -342,7 +346,7 @@ public final class Import {
                 TimeUnit.MILLISECONDS.sleep(1);
                 now = state == Checkpoint.State.STALE ? crew.checkpoint() : now;
             }
-            // Keys that a failover of the cluster has lost are no differences.
+            // Keys that the cluster has lost in a failover must be copied again, not reported as differences.
             requireNothingLost();
             keepAlive();
             return crew.staleKeys();

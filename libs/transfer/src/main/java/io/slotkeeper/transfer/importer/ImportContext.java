@@ -4,9 +4,9 @@ import io.slotkeeper.transfer.backup.RestoreTarget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What all threads of an import share.
+ * The state that all threads of an import share.
  *
- * @param keys counts the keys and changes that have arrived in the cluster
+ * @param keys counts the keys and changes that the cluster has acknowledged
  */
 record ImportContext(ImportOptions options, RestoreTarget target, AtomicLong keys, ChangeWatch changes) {
     Databases databases() {

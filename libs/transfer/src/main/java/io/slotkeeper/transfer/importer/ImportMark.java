@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A key of the cluster that is there as long as an import is not complete: it tells people, backups and the next import that some of the data are
- * missing.
+ * The marker key that exists in the cluster while an import is incomplete. It shows operators, backups and the next
+ * import that some data is missing.
  */
 public final class ImportMark {
-    /** Its name. */
+    /** The name of the key. */
     public static final String NAME = UnfinishedImport.KEY;
 
     static final byte[] KEY = NAME.getBytes(StandardCharsets.US_ASCII);
@@ -52,12 +52,12 @@ public final class ImportMark {
     }
 
     /**
-     * What an import has left.
+     * The state that an unfinished import has left in the marker.
      *
-     * @param source its address
-     * @param fence servers that it has told to refuse writes, with their former setting
+     * @param source the address of its source
+     * @param fence the source servers that it has fenced, with their previous {@code min-replicas-to-write}
      * @param match its key pattern
-     * @param positions how far it has come; release 0.2 did not store them
+     * @param positions the imported positions; release 0.2 did not store them
      */
     record Rest(
             String source,
@@ -66,9 +66,9 @@ public final class ImportMark {
             Optional<List<SourcePosition>> positions) {}
 
     /**
-     * Looks for an import that has not ended.
+     * Returns the state of an unfinished import, if there is one.
      *
-     * @throws IOException if it still runs
+     * @throws IOException if that import is still running
      */
     Optional<Rest> rest() throws IOException, InterruptedException {
         String first = read();
@@ -76,7 +76,7 @@ public final class ImportMark {
             return Optional.empty();
         }
         for (long waited = 0; waited < BEAT_MILLIS; waited += POLL_MILLIS) {
-            // An import that still runs renews its mark within this time.
+            // A running import rewrites its marker within this time.
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             String now = read();
             if (!now.equals(first)) {
@@ -106,7 +106,7 @@ public final class ImportMark {
         return !read().isEmpty();
     }
 
-    /** From now on the marker stores the positions of these servers. */
+    /** Makes all later writes of the marker store the positions of these servers. */
     void track(SourceServers servers) {
         positions = servers::positions;
     }
@@ -115,18 +115,18 @@ public final class ImportMark {
         return target.patiently(() -> ask("GET", NAME)).text();
     }
 
-    /** Names the servers that are about to refuse writes. */
+    /** Stores the servers that are about to be fenced, with their previous settings. */
     void fences(Map<String, String> before) throws IOException {
         fence = before;
         write();
     }
 
-    /** The fence has been lifted; the next write stores that. */
+    /** Records that the fence has been lifted. The next write stores the change. */
     void forgetFence() {
         fence = Map.of();
     }
 
-    /** Writes it; about once a second, as a sign of life. */
+    /** Writes the marker. It is called about once a second, which shows that the import is alive. */
     void write() throws IOException {
         String text = next();
         target.patiently(() -> ask("SET", NAME, text));
@@ -144,11 +144,13 @@ public final class ImportMark {
         try {
             ask("SET", NAME, next());
         } catch (IOException e) {
-            LOG.debug("The marker keeps its earlier positions", e);
+            LOG.debug("Could not update the import marker; it keeps its earlier positions", e);
         }
     }
 
-    /** Agents read only the beginning, so the source and the counter come first. */
+    /**
+     * Returns the next value of the marker. Agents read only its beginning, so the source and the counter come first.
+     */
     private String next() {
         beat++;
         stored = positions.get();
@@ -172,9 +174,9 @@ public final class ImportMark {
     }
 
     /**
-     * All is there.
+     * Deletes the marker, which declares the import complete.
      *
-     * @return false if its primary has failed just now, and may have taken keys with it
+     * @return false if the marker's primary has just failed and may have lost keys
      */
     boolean remove() throws IOException {
         try {

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How an import goes.
+ * The options of an import.
  *
- * @param address where the source is
- * @param access how to log in there
- * @param databases which of its databases are wanted
- * @param sentinelName the group's name, when the address is that of a Sentinel with several
- * @param managed what people say about a service that lets nobody look
- * @param directory for what has to wait
- * @param listener hears how it goes, on any thread
+ * @param address the address of the source
+ * @param access how to connect and log in to the source
+ * @param databases the databases to import
+ * @param sentinelName the group's name, if the address is a Sentinel that monitors several groups
+ * @param managed the operator's assurances about a managed service that refuses {@code CONFIG}
+ * @param directory the directory for buffer files
+ * @param listener receives progress messages, on any thread
  */
 public record ImportOptions(
         SourceAddress address,
@@ -25,10 +25,10 @@ public record ImportOptions(
         Path directory,
         Consumer<String> listener) {
     /**
-     * Facts about a managed service.
+     * Facts about a managed service that the import cannot check itself.
      *
-     * @param notifies {@code notify-keyspace-events} is {@code KA}
-     * @param writersStopped nobody writes to it any more
+     * @param notifies whether {@code notify-keyspace-events} is {@code KA}
+     * @param writersStopped whether all clients have stopped writing to the source
      */
     public record Managed(boolean notifies, boolean writersStopped) {}
 }

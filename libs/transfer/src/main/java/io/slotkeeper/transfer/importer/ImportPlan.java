@@ -3,11 +3,12 @@ package io.slotkeeper.transfer.importer;
 /**
  * The operator's choices for one run of an import.
  *
- * @param resume continue an import that has stopped before its cut-over
- * @param acceptDataLoss resume even if the source no longer has all that was imported; a later loss stops the import again
- * @param verify compare all keys before the cut-over
+ * @param resume continue an import that has stopped before its cutover
+ * @param acceptDataLoss resume even if the source no longer has everything that was imported; a later loss stops the
+ *     import again
+ * @param verify compare all keys before the cutover
  */
 public record ImportPlan(boolean resume, boolean acceptDataLoss, boolean verify) {
-    /** Into an empty cluster, without verification. */
+    /** An import into an empty cluster, without verification. */
     public static final ImportPlan FRESH = new ImportPlan(false, false, false);
 }

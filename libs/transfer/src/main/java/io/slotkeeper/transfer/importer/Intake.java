@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Gives keys of the source to the cluster. A key of which nobody can say whether it is there as it should be, since a connection broke or its slot
- * moved, is doubtful: it has to be read again. Used by one thread.
+ * Writes keys and commands of the source to the cluster. If the outcome of a write is unknown, because the connection
+ * was lost or the slot has moved, the key becomes uncertain and must be read again. Used by one thread.
  */
 final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
     private static final byte[] RESTORE = bytes("RESTORE");
@@ -37,7 +37,7 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
     private Optional<byte[]> popped = Optional.empty();
     private String trouble = "";
 
-    /** What a command does, and so how its reply is judged. */
+    /** The kind of a command, which determines how its reply is checked. */
     enum Kind {
         /** Replaces the whole key. */
         VALUE,
@@ -77,10 +77,11 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Makes a key what it is at the source. */
+    /** Sets a key in the cluster to its state on the source. */
     void put(SourceKey key, KeyState state) throws IOException {
         if (state.isAbsent() && !databases.canName(key)) {
-            // Only a guess: its name in the cluster belongs to another database.
+            // This was probably not a key, and its name in the cluster belongs to another database, so it must not be
+            // deleted.
             return;
         }
         byte[] name = databases.nameOf(key);
@@ -104,7 +105,7 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
                 REPLACE);
     }
 
-    /** Changes a key by a command of the source. If the cluster rejects the command or lacks it, the key is read again. */
+    /** Replays a command of the source. If the cluster rejects or does not know the command, the key is read again. */
     void replay(Replay replay) throws IOException {
         SourceKey key = replay.key();
         byte[] name = databases.nameOf(key);
@@ -131,12 +132,12 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
         }
     }
 
-    /** Waits until all that was given is there, or doubtful. */
+    /** Waits until every write has been acknowledged or has made its key uncertain. */
     void settle() throws IOException {
         pipeline.settle();
     }
 
-    /** Those keys, which are not doubtful any more then: the caller reads them again. */
+    /** Removes and returns the uncertain keys. The caller must read them again. */
     Set<SourceKey> takeDoubtful() {
         Set<SourceKey> taken = doubtful;
         doubtful = new LinkedHashSet<>();
@@ -151,7 +152,7 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
         return doubtful.size();
     }
 
-    /** Why there are some. */
+    /** Returns the last error that made a key uncertain. */
     String trouble() {
         return trouble;
     }
@@ -163,8 +164,7 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
         } else if (!answer.isError()) {
             keys.incrementAndGet();
         } else if (RestoreFailure.isUnreadable(answer)) {
-            throw new RestoreFailure("the cluster's servers are too old for what the source holds in '"
-                    + KeyText.of(sent.key().name()) + "': use servers as new as the source");
+            throw new RestoreFailure("the cluster's servers cannot load the value of the key '" + KeyText.of(sent.key().name()) + "', probably because they are too old: use servers at least as new as the source");
         } else if (RestoreFailure.isFinal(answer)) {
             throw new RestoreFailure(node, answer);
         } else {
@@ -186,7 +186,10 @@ final class Intake implements KeyedPipeline.Outcome<Intake.Sent>, Closeable {
         }
     }
 
-    /** The cluster is behind the source, so a key or field can expire there before the command arrives that prolongs it. */
+    /**
+     * Returns whether a replayed command had the same effect as on the source. The cluster lags behind, so a key or
+     * field can expire there before the command that extends its TTL arrives.
+     */
     private static boolean isAsInSource(Kind kind, Answer answer) {
         return switch (kind) {
             case POP -> !answer.isAbsent();

@@ -26,12 +26,12 @@ import java.util.stream.IntStream;
  * values are compared element by element. Used by one thread.
  */
 final class KeyComparison implements Closeable {
-    /** How many keys {@link #compare} takes at a time. */
+    /** The number of keys that {@link #compare} takes at a time. */
     static final int PAGE = 100;
 
     private static final long SMALL_BYTES = 64 * 1024;
     private static final long TTL_TOLERANCE_MILLIS = 1000;
-    /** The RDB version and the checksum. */
+    /** The size of the RDB version and the checksum at the end of a payload. */
     private static final int PAYLOAD_TRAILER = 10;
 
     private static final String NO_KEY = "none";
@@ -67,7 +67,9 @@ final class KeyComparison implements Closeable {
         }
     }
 
-    /** @param bytes of memory; -1 if unknown */
+    /**
+     * @param bytes the key's memory usage; -1 if unknown
+     */
     private record Facts(String type, long ttlMillis, long expiresAtMillis, long bytes) {
         boolean isSmall() {
             return bytes >= 0 && bytes <= SMALL_BYTES;
@@ -158,7 +160,7 @@ final class KeyComparison implements Closeable {
             if (time.isError() || type.isError()) {
                 throw new RestoreFailure(key.link().node() + " refuses TIME or TYPE, which --verify needs");
             }
-            // The size is optional: the user may lack the right to ask.
+            // The size is optional, because the user may not be allowed to run MEMORY USAGE.
             long bytes = key.link().read().integer();
             facts.add(new Facts(type.text(), ttl, ttl < 0 ? 0 : KeyReader.millis(time) + ttl, bytes));
         }
@@ -186,7 +188,7 @@ final class KeyComparison implements Closeable {
         return same;
     }
 
-    /** Empty if the content decides. */
+    /** Compares existence, type and TTL. Returns empty if the result depends on the content. */
     private static Optional<Outcome> byFacts(Facts ours, Facts theirs) {
         if (theirs.type().equals(NO_KEY)) {
             return Optional.of(ours.type().equals(NO_KEY) || ours.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Counts the keys without a TTL. Keys with one expire at slightly different times on the two sides, so their numbers cannot be compared. */
+/**
+ * Counts the keys without a TTL. Keys with a TTL expire at slightly different times on the two sides, so their numbers
+ * cannot be compared.
+ */
 final class KeyCounts {
     private static final Pattern LINE = Pattern.compile("db([0-9]{1,9}):keys=([0-9]{1,18}),expires=([0-9]{1,18})");
 
@@ -22,7 +25,7 @@ final class KeyCounts {
                 .sum();
     }
 
-    /** Excludes the marker key, which must exist. */
+    /** Counts the keys of the cluster, excluding the marker key, which must exist. */
     static long inCluster(RestoreTarget target) throws IOException {
         long keys = -1;
         for (ShardMap.Shard shard : target.shards()) {

@@ -32,20 +32,20 @@ final class KeyReader {
 
     private final SourceReader source;
     private boolean reportsSizes = true;
-    /** The estimate for a server that refuses {@code MEMORY USAGE}. */
+    /** The size estimate for a server that refuses {@code MEMORY USAGE}. */
     private double usualBytes = MOST_BYTES / 4.0;
 
     /** Receives the values, one at a time. A value may be delivered twice. */
     interface Receiver {
         /**
-         * One value.
+         * Receives one value.
          *
          * @param offset the value contains all writes up to this replication offset
          * @param costNanos how long the source took to serialize the group
          */
         void onValue(SourceKey key, KeyState state, long offset, long costNanos) throws IOException;
 
-        /** The values of these keys contain no write after this offset. */
+        /** Reports that the values of these keys contain no write after this offset. */
         void onGroupEnd(List<SourceKey> keys, long offset);
     }
 
@@ -53,7 +53,7 @@ final class KeyReader {
         this.source = source;
     }
 
-    /** Skips keys that are not imported from this server. */
+    /** Reads the keys, skipping those that are not imported from this server. */
     void read(Collection<SourceKey> keys, Receiver receiver) throws IOException, InterruptedException {
         for (List<SourceKey> page :
                 SourceKey.pages(keys.stream().filter(source::owns).toList(), PAGE)) {
@@ -75,7 +75,7 @@ final class KeyReader {
         return size < 0 ? (long) usualBytes : size;
     }
 
-    /** -1 stands for an unknown size. */
+    /** Returns the memory usage of the keys, with -1 for an unknown size. */
     private long[] sizes(List<SourceKey> keys) throws IOException {
         long[] sizes = new long[keys.size()];
         Arrays.fill(sizes, -1);
@@ -107,7 +107,7 @@ final class KeyReader {
         }
     }
 
-    /** Returns the offset after the last value. */
+    /** Reads one group of keys, and returns the offset after the last value. */
     private long exchange(List<SourceKey> keys, Receiver receiver) throws IOException {
         NodeLink link = source.link(keys.get(0).database());
         link.send(REPLICATION);
@@ -123,7 +123,7 @@ final class KeyReader {
         for (SourceKey key : keys) {
             long waiting = System.nanoTime();
             deliver(link, key, offset, waiting - sent, receiver);
-            // The time in which the receiver wrote to the cluster is not the source's.
+            // Exclude the time that the receiver spent writing to the cluster from the source's cost.
             sent += System.nanoTime() - waiting;
         }
         return replication(link).number(OFFSET);
@@ -147,7 +147,7 @@ final class KeyReader {
         try {
             receiver.onValue(key, state, offset, costNanos + System.nanoTime() - begun);
         } catch (IOException e) {
-            // A failure of the cluster must not be retried as if it were one of the source.
+            // Wrap the exception, so that a failure of the cluster is not retried as a failure of the source.
             throw new UncheckedIOException(e);
         }
     }

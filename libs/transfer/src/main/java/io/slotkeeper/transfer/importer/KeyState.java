@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-/** What the source holds under a key at one moment. Nobody changes the payload. */
+/** The state of a key on the source at one moment. Callers must not modify the payload. */
 final class KeyState {
     private static final byte[] NOTHING = {};
 
@@ -8,10 +8,10 @@ final class KeyState {
     private final long expiresAtMillis;
 
     /**
-     * A key that is there.
+     * Creates the state of an existing key.
      *
-     * @param payload as {@code DUMP} gives it
-     * @param expiresAtMillis since 1970; 0 for never
+     * @param payload the value as {@code DUMP} returns it
+     * @param expiresAtMillis the expiry time in milliseconds since 1970; 0 for none
      */
     KeyState(byte[] payload, long expiresAtMillis) {
         this.payload = payload;

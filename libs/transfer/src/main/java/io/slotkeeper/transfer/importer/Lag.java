@@ -3,7 +3,10 @@ package io.slotkeeper.transfer.importer;
 import java.io.IOException;
 import java.util.Locale;
 
-/** How far the cluster is behind: the age of the oldest moment of the source that it has not reached. Used by one thread. */
+/**
+ * Measures the replication lag of the import: the age of the oldest source checkpoint that the cluster has not reached.
+ * Used by one thread.
+ */
 final class Lag {
     private static final double SECOND = 1e9;
 
@@ -11,7 +14,7 @@ final class Lag {
     private long since;
     private long last = Long.MAX_VALUE;
 
-    /** Asks the source where it is whenever the moment before is reached. */
+    /** Takes a new checkpoint whenever the previous one is reached or has become stale. */
     void measure(Crew crew) throws IOException, InterruptedException {
         Checkpoint.State state = awaited.state();
         if (state != Checkpoint.State.AHEAD) {
@@ -21,7 +24,7 @@ final class Lag {
         }
     }
 
-    /** At most so much, as far as anybody knows. */
+    /** Returns an upper bound of the lag. */
     long nanos() {
         return Math.max(last, System.nanoTime() - since);
     }
@@ -29,7 +32,7 @@ final class Lag {
     @Override
     public String toString() {
         return last == Long.MAX_VALUE
-                ? "it is not known how far behind"
+                ? "the lag is not known yet"
                 : String.format(Locale.ROOT, "%.1f s behind", nanos() / SECOND);
     }
 }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keys that are too large to be read again after every change. For each one it is known at which replication offset the cluster's copy was taken, and
- * later commands are replayed on that copy.
+ * Tracks keys that are too large to be read again after every change. For each key it records the replication offset at
+ * which the cluster's copy was taken, so that later commands can be replayed on that copy.
  *
- * <p>A key whose changes cannot be replayed becomes stale. It is read again only so often that this takes about 1 % of the source's time, and once more
- * during the cut-over. Used by one thread, except for {@link #hurry}.
+ * <p>A key whose changes cannot be replayed becomes stale. Stale keys are read again at intervals that cost about 1 %
+ * of the source's time, and once more during the cutover. Used by one thread, except for {@link #hurry}.
  */
 final class LargeKeys {
     private static final int LARGE = 64 * 1024;
@@ -26,15 +26,15 @@ final class LargeKeys {
 
     /** How a command of the stream relates to the cluster's copy of its key. */
     enum Relation {
-        /** The copy already contains it. */
+        /** The copy already contains the command's effect. */
         CONTAINED,
-        /** It can be replayed on the copy. */
+        /** The command can be replayed on the copy. */
         NEXT,
         /** The key has to be read again. */
         UNKNOWN
     }
 
-    /** The copy was taken somewhere between two offsets, which are nearly always the same. */
+    /** The cluster's copy of a key. It was taken between two offsets, which are nearly always equal. */
     private static final class Copy {
         private long from;
         private long to;
@@ -42,7 +42,7 @@ final class LargeKeys {
         private long dueNanos;
     }
 
-    /** The key is being replaced in the cluster by its value at this offset. */
+    /** Records that the key is being replaced in the cluster by its value at this offset. */
     void onCopy(SourceKey key, long bytes, boolean expires, long offset, long costNanos) {
         if (bytes < LARGE && copies.isEmpty() && pinned.isEmpty()) {
             return;
@@ -60,7 +60,7 @@ final class LargeKeys {
         copies.put(key, copy);
     }
 
-    /** The latest copy may also contain writes up to this offset. */
+    /** Records that the latest copy may also contain writes up to this offset. */
     void mayContain(SourceKey key, long offset) {
         Copy copy = copies.get(key);
         if (copy != null) {
@@ -81,7 +81,7 @@ final class LargeKeys {
         return copy == null || position <= copy.to || stale.contains(key) ? Relation.UNKNOWN : Relation.NEXT;
     }
 
-    /** Whether the copy has a TTL. */
+    /** Returns whether the copy has a TTL. */
     boolean expires(SourceKey key) {
         return copies.get(key).expires;
     }
@@ -90,7 +90,9 @@ final class LargeKeys {
         copies.get(key).expires = expires;
     }
 
-    /** Tracks a small key too, from its next copy on: a large list receives elements from it. */
+    /**
+     * Tracks a small key too, starting with its next copy. This is needed when a large list receives elements from it.
+     */
     void pin(SourceKey key) {
         if (pinned.size() < MOST_PINNED) {
             pinned.add(key);
@@ -110,12 +112,12 @@ final class LargeKeys {
         return stale.contains(key);
     }
 
-    /** Returns a snapshot. */
+    /** Returns a snapshot of the stale keys. */
     Set<SourceKey> stale() {
         return Set.copyOf(stale);
     }
 
-    /** The stale keys that may be read now. */
+    /** Returns the stale keys that may be read now. */
     List<SourceKey> due() {
         long now = System.nanoTime();
         return stale.stream()
@@ -128,7 +130,7 @@ final class LargeKeys {
         hurried = on;
     }
 
-    /** All keys are about to be copied again. */
+    /** Forgets all keys. Call it before all keys are copied again. */
     void clear() {
         copies.clear();
         stale.clear();

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A connection on which a server names the keys that change. Modules need not send keyspace notifications, so a server that has some is also asked
- * to track all keys. One thread reads, and one at a time sends.
+ * A connection on which a server reports changed keys by keyspace notifications. Modules need not send notifications,
+ * so {@code CLIENT TRACKING} is enabled too on a server with modules. One thread reads, and one thread at a time sends.
  */
 final class NoticeChannel implements Closeable {
     private static final String BEFORE_DATABASE = "__keyspace@";
     private static final String BEFORE_KEY = "__:";
 
-    /** Valkey 9.1 lists its own scripting among them. */
+    /** Matches any module except {@code lua}, as which Valkey 9.1 lists its own scripting engine. */
     private static final Pattern MODULE = Pattern.compile("module:name=(?!lua,)");
 
     private final NodeLink link;
@@ -28,10 +28,10 @@ final class NoticeChannel implements Closeable {
     interface Listener {
         void changed(SourceKey key);
 
-        /** Tracking names no database. */
+        /** Called for a tracking message, which does not name the database. */
         void changedSomewhere(byte[] name);
 
-        /** See {@link NoticeChannel#sendMark}. */
+        /** Called when a barrier returns; see {@link NoticeChannel#sendMark}. */
         void passed(long mark);
     }
 
@@ -46,7 +46,7 @@ final class NoticeChannel implements Closeable {
             boolean tracks = hasModules(link) && beginTracking(link);
             link.require("PSUBSCRIBE", BEFORE_DATABASE + "*" + BEFORE_KEY + "*");
             if (tracks) {
-                // Its answer comes among the notices, and names no key.
+                // The reply arrives among the notifications, and read() ignores it.
                 link.send(RespWriter.bytes("SUBSCRIBE"), RespWriter.bytes("__redis__:invalidate"));
                 link.flush();
             }
@@ -68,12 +68,12 @@ final class NoticeChannel implements Closeable {
                         .isError();
     }
 
-    /** Whether it also names what modules change without a notification. */
+    /** Returns whether tracking is enabled, so that changes by modules are reported even without a notification. */
     boolean tracks() {
         return tracks;
     }
 
-    /** Waits for one message. */
+    /** Waits for one message and passes it to the listener. */
     void read(Listener listener) throws IOException {
         List<Answer> words = link.read().elements();
         switch (words.isEmpty() ? "" : words.get(0).text()) {
@@ -81,7 +81,7 @@ final class NoticeChannel implements Closeable {
             case "message" -> words.get(2).elements().forEach(name -> listener.changedSomewhere(name.bytes()));
             case "pong" -> listener.passed(words.get(1).integer());
             default -> {
-                // The answer to SUBSCRIBE.
+                // The reply to SUBSCRIBE.
             }
         }
     }
@@ -95,13 +95,16 @@ final class NoticeChannel implements Closeable {
         return new SourceKey(database, Arrays.copyOfRange(channel, at + BEFORE_KEY.length(), channel.length));
     }
 
-    /** It comes back behind the notices of all writes that the server has answered: tracked keys are named at the end of a turn of its event loop. */
+    /**
+     * Sends a {@code PING} as a barrier. Its reply arrives after the notifications of all writes that the server has
+     * acknowledged, because the server sends tracking messages at the end of each event loop iteration.
+     */
     void sendMark(long mark) {
         try {
             link.send(RespWriter.bytes("PING"), RespWriter.bytes(Long.toString(mark)));
             link.flush();
         } catch (IOException e) {
-            // Whoever reads from it says so.
+            // The reading thread notices the closed connection and reports the failure.
             link.close();
         }
     }

@@ -12,14 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Follows a server that feeds no replicas, as those of managed services do: lists its keys, and hears by its notifications which of them change.
- * Both lead to the same: the key is read as it is then.
+ * Follows a server that refuses {@code PSYNC}, as managed services do. It lists the keys with {@code SCAN}, and learns
+ * of changes from keyspace notifications. In both cases it then reads the key's current value.
  */
 final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private static final String EVENTS = "notify-keyspace-events";
 
     private static final long PATIENCE_MILLIS = 20;
-    /** What a set entry and its key take besides the name. */
+    /** The heap overhead of a set entry and its key, in addition to the name. */
     private static final int ENTRY_BYTES = 100;
 
     private static final long MOST_CHANGED_BYTES = Runtime.getRuntime().maxMemory() / 8;
@@ -36,7 +36,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private final SilentWrites flushes = SilentWrites.ofDatabases();
     private final SilentWrites moduleWrites = SilentWrites.ofModules();
     private Set<SourceKey> changed = new LinkedHashSet<>();
-    /** Databases that notices have named. */
+    /** The databases that have appeared in notifications. */
     private final Set<Integer> written = new HashSet<>();
 
     private SlotSet again = SlotSet.all();
@@ -44,7 +44,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private boolean copying;
     private NoticeChannel notices;
     private long asked;
-    /** Up to this mark all notices have been heard. */
+    /** All notifications up to this barrier have been received. */
     private long heard;
 
     private boolean toldOfModules;
@@ -52,9 +52,9 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
     private volatile boolean closed;
 
     /**
-     * Begins to listen.
+     * Subscribes to the server's notifications.
      *
-     * @throws IOException if the server does not tell what changes
+     * @throws IOException if keyspace notifications cannot be enabled
      */
     NoticeFollower(ImportContext context, SourceServers servers, SourceNode node)
             throws IOException, InterruptedException {
@@ -73,7 +73,10 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
         subscribe();
     }
 
-    /** A restart undoes the setting, and so may its people: what has changed since then made no notice. */
+    /**
+     * Enables keyspace notifications if they are off, and then copies all keys again. A restart or an operator may have
+     * reset the setting, and changes since then were not reported.
+     */
     private void requireNotices() throws IOException, InterruptedException {
         if (notifiesAlways) {
             return;
@@ -85,8 +88,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
         }
         if (present.isError()
                 || control.ask("CONFIG", "SET", EVENTS, events + "KA").isError()) {
-            throw new IOException(node.address() + " neither feeds replicas nor lets its settings be changed. Set "
-                    + EVENTS + " to KA in the service's parameters, and add --source-notifies");
+            throw new IOException(node.address() + " refuses replication, and does not let the import enable keyspace notifications with CONFIG. Set " + EVENTS + " to KA in the service's parameters, and add --source-notifies");
         }
         copyAgain(SlotSet.all());
     }
@@ -109,8 +111,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
         } catch (IOException e) {
             link.close();
             if (!closed) {
-                listener.accept("Notices of " + node.address() + " broke off (" + e.getMessage()
-                        + "): all keys are compared again, unless the source has lost data.");
+                listener.accept("Lost the notification connection to " + node.address() + " (" + e.getMessage() + "). All keys will be copied again, unless the source has lost data.");
                 synchronized (this) {
                     notices = null;
                 }
@@ -131,7 +132,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
         databases.numbers().forEach(database -> remember(new SourceKey(database, name)));
     }
 
-    /** Falls back to a copy of all keys when their names would fill the heap. */
+    /** Queues a changed key. Falls back to a copy of all keys when the queued names would fill the heap. */
     private synchronized void remember(SourceKey key) {
         if (databases.selects(key) && changed.add(key)) {
             changedBytes += key.name().length + ENTRY_BYTES;
@@ -162,7 +163,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
             SlotSet slots;
             synchronized (this) {
                 for (int database : written) {
-                    // Complains of one that nobody has thought of.
+                    // Throws for an unexpected database.
                     databases.takes(database);
                 }
                 mark = heard;
@@ -183,7 +184,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
             copier.apply(List.of(), keys);
             applied = mark;
             if (keys.isEmpty()) {
-                // Notices come one by one: so they are many at a time, and a key that changes often is copied once.
+                // Let notifications accumulate, so that keys are copied in batches and a hot key only once per batch.
                 TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
             }
         }
@@ -203,9 +204,7 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
             copyAgain(SlotSet.all());
             if (!toldOfModules) {
                 toldOfModules = true;
-                listener.accept(node.address()
-                        + " does not say which vector sets, filters or sketches change, so all keys are copied again and again."
-                        + " Stop those who write to them before the cut-over, or allow CLIENT ID and CLIENT TRACKING.");
+                listener.accept(node.address() + " does not report which vector sets, filters or sketches change, so all keys are copied repeatedly." + " Stop the clients that write to them before the cutover, or allow CLIENT ID and CLIENT TRACKING.");
             }
         }
     }
@@ -263,7 +262,10 @@ final class NoticeFollower implements Follower, NoticeChannel.Listener {
         again = again.union(slots);
     }
 
-    /** A source that nobody writes to would be silent during a long copy, and its notices would count as broken off. */
+    /**
+     * Sends a keepalive. An idle source would otherwise send nothing during a long copy, and the connection would time
+     * out.
+     */
     @Override
     public synchronized void tick() {
         if (notices != null) {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks before an import writes to the cluster. */
+/** Runs the checks that must pass before an import writes to the cluster. */
 final class Preflight {
     private final ImportContext context;
     private final ImportOptions options;
@@ -35,7 +35,8 @@ final class Preflight {
         if (earlier.filter(rest -> rest.positions().isEmpty()).isPresent() && !plan.acceptDataLoss()) {
             requireMostKeys(servers);
         }
-        // This comes after a leftover fence is lifted, because no slot migration can finish behind one.
+        // Check this after lifting a leftover fence, because a slot migration on the source cannot finish while it is
+        // fenced.
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
                 reader.requireInCharge();
@@ -45,7 +46,7 @@ final class Preflight {
             SourceFence.requirePossible(nodes, options.access());
         }
         earlier.ifPresent(rest ->
-                context.report("An import of " + rest.source() + " has ended in the middle: all is copied again."));
+                context.report("Resuming the unfinished import from " + rest.source() + ". Copying all keys again."));
         return new Start(servers, earlier.isPresent());
     }
 
@@ -55,7 +56,7 @@ final class Preflight {
                 .anyMatch(own -> nodes.stream()
                         .anyMatch(node -> own.id().equals(node.address().id())));
         if (same) {
-            throw new IOException(options.address() + " is a node of this very cluster");
+            throw new IOException(options.address() + " is a node of the destination cluster itself");
         }
     }
 
@@ -68,12 +69,10 @@ final class Preflight {
 
     private void requireResumable(ImportMark.Rest earlier, ImportPlan plan) throws IOException {
         if (!plan.resume()) {
-            throw new IOException("an import of " + earlier.source()
-                    + " has ended in the middle, and the cluster holds a part of its keys. Go on with --resume: keys that"
-                    + " the source does not have are deleted then, whoever wrote them");
+            throw new IOException("an import from " + earlier.source() + " is unfinished, and the cluster holds some of its keys. Add --resume to continue it; this deletes all keys that" + " the source does not have, including keys written by other clients");
         }
         if (!earlier.fence().isEmpty()) {
-            context.report("That import ended during its cut-over: " + lift(earlier) + ".");
+            context.report("The earlier import stopped during its cutover: " + lift(earlier) + ".");
         }
         if (!earlier.match().equals(options.databases().pattern())) {
             throw new IOException("the unfinished import ran "
@@ -82,18 +81,23 @@ final class Preflight {
         }
     }
 
-    /** A server that is gone for good must not block the import. */
+    /**
+     * Lifts the fence of the earlier import, and returns the result as text. A failure is only reported, because a
+     * server that is permanently down must not block the import.
+     */
     private String lift(ImportMark.Rest rest) {
         try (SourceFence fence = SourceFence.of(rest.fence(), options.access())) {
             fence.lift();
             return rest.source() + " accepts writes again";
         } catch (IOException e) {
-            return "the fence could not be lifted on every server (" + e.getMessage()
-                    + "); one that still runs needs CONFIG SET min-replicas-to-write 0";
+            return "the fence could not be lifted on every server (" + e.getMessage() + "); run CONFIG SET min-replicas-to-write 0 on those that are still running";
         }
     }
 
-    /** The marker of release 0.2 stores no replication history, so only the number of keys can reveal a loss. */
+    /**
+     * Throws if the source has fewer than half as many keys as the cluster. The marker of release 0.2 stores no
+     * replication history, so only the number of keys can reveal a loss.
+     */
     private void requireMostKeys(SourceServers servers) throws IOException, InterruptedException {
         long atSource = 0;
         for (SourceNode node : servers.nodes()) {
@@ -105,7 +109,7 @@ final class Preflight {
         long here = context.target().keys() - 1;
         if (2 * atSource < here) {
             throw new SourceHistory.DivergedException(
-                    "the source has only " + atSource + " keys, and the unfinished import has left " + here);
+                    "the source has only " + atSource + " keys, but the unfinished import has left " + here + " in the cluster");
         }
     }
 }

@@ -9,14 +9,16 @@ import java.util.Optional;
 /**
  * A command of the source that is replayed in the cluster.
  *
- * @param keyIndex where the key's name stands in the command
- * @param tracked whether {@link LargeKeys} relies on it, so that it must be sent even if the key is read again afterwards
- * @param expires whether the key must have a TTL afterwards; if it has none, it has expired in the cluster before the command arrived
+ * @param keyIndex the index of the key in the command
+ * @param tracked whether {@link LargeKeys} relies on the command, so that it must be sent even if the key is read again
+ *     afterwards
+ * @param expires whether the key must have a TTL afterwards; a missing TTL means that the key expired in the cluster
+ *     before the command arrived
  * @param push for a pop: the command that adds the popped element to another list, without that element
  */
 record Replay(
         SourceKey key, List<byte[]> command, int keyIndex, boolean tracked, boolean expires, Optional<Replay> push) {
-    /** The command's name in capitals. */
+    /** Returns the command's name in upper case. */
     String name() {
         return nameOf(command);
     }
@@ -37,7 +39,7 @@ record Replay(
         return bytes;
     }
 
-    /** The words, with the name that the key has in the cluster. */
+    /** Returns the command with the key replaced by its name in the cluster. */
     byte[][] renamed(byte[] name) {
         byte[][] words = command.toArray(new byte[0][]);
         words[keyIndex] = name;

@@ -14,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * A server's dump, and then its replication stream, as a replica gets them: both are taken in as fast as they come.
+ * Receives a server's RDB and then its replication stream, like a replica. Both are buffered on disk as fast as they
+ * arrive.
  *
- * <p>It confirms no writes, so that {@code WAIT} does not count it. A connection that breaks is opened again, and goes on behind the last byte.
+ * <p>The feed never acknowledges a write, so {@code WAIT} does not count it. After a lost connection it reconnects and
+ * continues from its last offset.
  */
 final class ReplicationFeed implements Closeable {
     private static final int CHUNK = 1 << 16;
@@ -49,7 +51,8 @@ final class ReplicationFeed implements Closeable {
         try {
             String wanted = link.ask("CONFIG", "GET", "min-replicas-to-write").setting();
             this.countsForNobody = wanted.equals("0");
-            // Only if need be: CLUSTER SETSLOT waits for replicas that name a version, and this one confirms nothing.
+            // Announce the version only if needed: CLUSTER SETSLOT waits for replicas that announce one, and this feed
+            // acknowledges nothing.
             if (EXPIRING_FIELDS.matcher(link.ask("INFO", "keyspace").text()).find()) {
                 FullCopy.acceptValkeyFormat(link);
             }
@@ -64,10 +67,10 @@ final class ReplicationFeed implements Closeable {
     }
 
     /**
-     * Has the server begin.
+     * Starts the full sync.
      *
-     * @param directory where what has to wait is kept
-     * @throws io.slotkeeper.transfer.node.RefusedByNodeException if it gives nobody copies
+     * @param directory the directory for buffer files
+     * @throws io.slotkeeper.transfer.node.RefusedByNodeException if the server refuses replication
      */
     static ReplicationFeed begin(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
             throws IOException {
@@ -86,15 +89,15 @@ final class ReplicationFeed implements Closeable {
         return stream;
     }
 
-    /** Where the stream begins. */
+    /** Returns the offset at which the stream begins. */
     long offset() {
         return copy.offset();
     }
 
     /**
-     * Whether this is the stream that the server writes.
+     * Returns whether the feed follows the server's current replication history.
      *
-     * @param replicationId its {@code master_replid}; empty if it does not tell
+     * @param replicationId the server's {@code master_replid}; empty if it does not report one
      */
     boolean follows(String replicationId) {
         return replicationId.isEmpty() || replicationId.equals(history);
@@ -115,7 +118,7 @@ final class ReplicationFeed implements Closeable {
             return;
         }
         try {
-            // A server that did not know the dump's length waits for this before it sends what came after.
+            // After a diskless sync, the server waits for an acknowledgement before it sends the stream.
             online = true;
             acknowledge(link);
             while (!closed) {
@@ -139,21 +142,24 @@ final class ReplicationFeed implements Closeable {
     }
 
     /**
-     * Gives a sign of life, at best once a second: else the server drops the connection now and then. Where that would count as a replica, only
-     * until the stream begins: a server whose fork had not ended at the first one waits for another.
+     * Sends a keepalive acknowledgement. Call it about once a second, or the server periodically drops the connection.
+     *
+     * <p>If the server has a {@code min-replicas-to-write}, acknowledgements would make the feed count as a replica. In
+     * that case they are sent only until the stream begins: a server whose fork was still running at the first
+     * acknowledgement waits for another.
      */
     void stayConnected() {
         if (online && (countsForNobody || !flowing)) {
             try {
                 acknowledge(link);
             } catch (IOException e) {
-                // Whoever reads from it notices, and opens another one.
+                // The reading thread notices the failure and reconnects.
                 return;
             }
         }
     }
 
-    /** Until the connection breaks. */
+    /** Copies the stream until the connection is lost. */
     private void pass(OutputStream into) throws IOException {
         byte[] chunk = new byte[CHUNK];
         while (true) {
@@ -177,7 +183,7 @@ final class ReplicationFeed implements Closeable {
         online = false;
         link.close();
         if (stream.waiting() > 0) {
-            // These commands will still be applied, so the server must not have lost them.
+            // The buffered commands will still be applied, so the server must not have lost them.
             imported.advanceTo(received);
         }
         while (!closed && !online) {
@@ -191,7 +197,7 @@ final class ReplicationFeed implements Closeable {
                 if (System.nanoTime() - deadline > 0) {
                     throw e;
                 }
-                // The source may answer again by then.
+                // Give the source time to become available.
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }
@@ -210,10 +216,10 @@ final class ReplicationFeed implements Closeable {
         }
         if (answer.startsWith("+FULLRESYNC")) {
             link.close();
-            throw new BrokenOffException(node + " has restarted, or was away for too long");
+            throw new BrokenOffException(node + " requires a full sync, because it has restarted or was disconnected for too long");
         }
         if (!answer.startsWith("+CONTINUE")) {
-            throw new IOException(node + " does not go on with its replication stream: " + answer);
+            throw new IOException(node + " refused to continue its replication stream: " + answer);
         }
         String renamed = answer.substring("+CONTINUE".length()).strip();
         if (!renamed.isEmpty()) {
@@ -222,7 +228,7 @@ final class ReplicationFeed implements Closeable {
         return true;
     }
 
-    /** The stream cannot go on where it broke: another copy is needed. */
+    /** The replication cannot continue where it was interrupted, so another full sync is needed. */
     static final class BrokenOffException extends IOException {
         private static final long serialVersionUID = 1L;
 

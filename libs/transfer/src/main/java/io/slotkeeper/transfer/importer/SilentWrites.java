@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Commands that change keys without a keyspace notification. Only {@code INFO commandstats} shows that one has run. Used by one thread. */
+/**
+ * Detects commands that change keys without a keyspace notification. Only {@code INFO commandstats} shows that such a
+ * command has run. Used by one thread.
+ */
 final class SilentWrites {
     private final Pattern counts;
     private Optional<Map<String, String>> calls = Optional.empty();
@@ -19,14 +22,14 @@ final class SilentWrites {
         return new SilentWrites("flushall|flushdb|swapdb");
     }
 
-    /** Of the modules that come with Redis 8: vector sets, and the probabilistic types. */
+    /** Watches the write commands of the modules that come with Redis 8: vector sets, and the probabilistic types. */
     static SilentWrites ofModules() {
         return new SilentWrites(
                 "vadd|vrem|vsetattr|(?:bf|cf|cms|topk|tdigest)\\."
                         + "(?:add|addnx|create|del|incrby|initbydim|initbyprob|insert|insertnx|loadchunk|madd|merge|reserve|reset)");
     }
 
-    /** Takes the server's counts in; returns whether they differ from the last ones. */
+    /** Records the server's call counts, and returns whether they have changed since the last call. */
     boolean update(Answer commandStats) {
         Map<String, String> now = counts.matcher(commandStats.text())
                 .results()

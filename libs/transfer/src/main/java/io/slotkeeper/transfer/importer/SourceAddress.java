@@ -5,28 +5,29 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where the data are: {@code redis://HOST:PORT}, with {@code rediss} for TLS, or {@code HOST:PORT}. Never holds a password.
+ * The address of the source: {@code redis://HOST:PORT}, {@code rediss://HOST:PORT} for TLS, or {@code HOST:PORT}. It
+ * never holds a password.
  *
- * @param host name or address
- * @param port 6379 when none is named
+ * @param host the host name or IP address
+ * @param port the port; 6379 if the address names none
  * @param tls whether connections are encrypted
- * @param database the one that the address names, as in {@code redis://HOST/3}
+ * @param database the database that the address names, as in {@code redis://HOST/3}
  */
 public record SourceAddress(String host, int port, boolean tls, Optional<Integer> database) {
     private static final int PORT = 6379;
-    private static final String FORM = "is no address of a source: write redis://HOST:PORT, or rediss:// for TLS";
+    private static final String FORM = "is not a valid source address: use redis://HOST:PORT, or rediss:// for TLS";
 
     /**
-     * Reads what people write.
+     * Parses an address that a user has entered.
      *
-     * @throws IllegalArgumentException that says what is wrong, without a password that may be in it
+     * @throws IllegalArgumentException if the address is invalid; the message explains why, and never repeats a
+     *     password
      */
     public static SourceAddress parse(String text) {
         String given = text.strip();
         if (given.contains("@")) {
             throw new IllegalArgumentException(
-                    "users and passwords do not belong into the address, where everybody on this machine can read them:"
-                            + " use --source-user and --source-password-file");
+                    "the address must not contain a user or password, because every user of this machine could read them:" + " use --source-user and --source-password-file");
         }
         try {
             URI url = new URI(given.contains("://") ? given : "redis://" + given);

@@ -23,10 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the source refuse writes by requiring more replicas than it has. The former settings are read first, so that a later run can restore them.
+ * Makes the source refuse writes by setting {@code min-replicas-to-write} to more replicas than it has. The previous
+ * settings are read first, so that a later run can restore them.
  *
- * <p>If Slotkeeper manages the source, its leader would lift the usual value as one of its own fences. Such a source gets {@link FenceValue#CUT_OVER}
- * instead, and so do its replicas, which keeps it fenced after a switchover or failover.
+ * <p>If Slotkeeper manages the source, its leader would mistake the usual value for one of its own fences and lift it.
+ * Such a source gets {@link FenceValue#CUT_OVER} instead. Its replicas get that value too, which keeps the source
+ * fenced after a switchover or failover.
  */
 final class SourceFence implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SourceFence.class);
@@ -34,7 +36,10 @@ final class SourceFence implements Closeable {
     private static final String LAG = "min-replicas-max-lag";
     private static final String MORE_THAN_ANYBODY_HAS = "255";
     private static final Pattern REPLICA = Pattern.compile("(?m)^slave[0-9]+:ip=([^,]+),port=([1-9][0-9]{0,4}),");
-    /** An agent reads the settings about once a second. If it or its leader undoes the fence, that happens within this time. */
+    /**
+     * How long a managed source is watched. An agent reads the settings about once a second, so the agent or its leader
+     * would undo the fence within this time.
+     */
     private static final long MANAGED_WATCH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_MILLIS = 50;
@@ -56,7 +61,7 @@ final class SourceFence implements Closeable {
         this.access = access;
     }
 
-    /** Fails unless every server lets the import change its settings. Changes none. */
+    /** Throws unless every server lets the import change its settings. No setting is changed. */
     static void requirePossible(List<SourceNode> nodes, NodeAccess access) throws IOException {
         for (SourceNode node : nodes) {
             try (NodeLink link = NodeLink.open(node.address(), access)) {
@@ -69,12 +74,11 @@ final class SourceFence implements Closeable {
     }
 
     private static IOException impossible(ShardNode node) {
-        return new IOException(node + " refuses CONFIG, so the cut-over cannot make it refuse writes. Add"
-                + " --writers-stopped, and stop all of its writers yourself before you confirm the cut-over");
+        return new IOException(node + " refuses CONFIG, so the cutover cannot make it refuse writes. Add" + " --writers-stopped, and stop all of its writers yourself before you confirm the cutover");
     }
 
     /**
-     * Reads the current settings.
+     * Prepares a fence for these primaries by reading their current settings.
      *
      * @param listener receives a warning for each replica that cannot be fenced
      * @throws IOException if a primary cannot be fenced
@@ -97,7 +101,10 @@ final class SourceFence implements Closeable {
         }
     }
 
-    /** Slotkeeper turns the server's own failover off on every node that it manages. */
+    /**
+     * Returns whether Slotkeeper manages the node. Slotkeeper turns off the server's own failover on every node that it
+     * manages.
+     */
     private boolean isManaged(ShardNode node) throws IOException {
         return link(node)
                 .ask("CONFIG", "GET", "cluster-replica-no-failover")
@@ -132,13 +139,13 @@ final class SourceFence implements Closeable {
             throw impossible(node);
         }
         if (link.ask("CONFIG", "GET", LAG).setting().equals("0")) {
-            // That value disables the other setting.
+            // A lag of 0 disables min-replicas-to-write.
             link.require("CONFIG", "SET", LAG, "10");
         }
         before.put(node, present);
     }
 
-    /** As it was noted by {@link #notes}. */
+    /** Recreates a fence from the result of {@link #notes}. */
     static SourceFence of(Map<String, String> notes, NodeAccess access) {
         SourceFence fence = new SourceFence(access);
         notes.forEach((address, value) -> {
@@ -150,14 +157,17 @@ final class SourceFence implements Closeable {
         return fence;
     }
 
-    /** What the servers had before, by their addresses. */
+    /** Returns the previous {@code min-replicas-to-write} of each server, by address. */
     Map<String, String> notes() {
         Map<String, String> notes = new LinkedHashMap<>();
         before.forEach((node, value) -> notes.put(node.toString(), value));
         return notes;
     }
 
-    /** From its end on they accept no write: for so long, whatever the caller waits for meanwhile, unless it is {@linkplain #keep kept}. */
+    /**
+     * Fences all servers; they accept no write once this method returns. A timer lifts the fence after the given time,
+     * even if the caller is blocked, unless {@link #keep} is called first.
+     */
     synchronized void shutFor(long nanos) throws IOException {
         state = State.SHUT;
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
@@ -172,17 +182,17 @@ final class SourceFence implements Closeable {
                 lift();
             }
         } catch (IOException e) {
-            // The caller finds that it is over, and lifts it once more.
-            LOG.debug("The source may still refuse writes", e);
+            // The caller notices that the fence has expired, and lifts it again.
+            LOG.debug("Could not lift the expired fence; the source may still refuse writes", e);
         }
     }
 
-    /** Whether its time still runs. */
+    /** Returns whether the temporary fence is in place and has not expired. */
     synchronized boolean isShut() {
         return state == State.SHUT;
     }
 
-    /** For good. Returns false if it is too late for that. */
+    /** Makes the fence permanent. Returns false if it has already expired. */
     synchronized boolean keep() {
         if (isShut()) {
             state = State.KEPT;
@@ -191,9 +201,10 @@ final class SourceFence implements Closeable {
     }
 
     /**
-     * Checks that the primaries refuse writes, by the rule that they apply themselves. Watches a managed source for a few seconds.
+     * Checks that the primaries refuse writes, by the same rule that they apply themselves. A managed source is watched
+     * for a few seconds.
      *
-     * @throws IOException if one accepts writes
+     * @throws IOException if a primary accepts writes
      */
     void requireRefusal() throws IOException, InterruptedException {
         long begun = System.nanoTime();
@@ -226,9 +237,9 @@ final class SourceFence implements Closeable {
     }
 
     /**
-     * They accept writes again.
+     * Restores the previous settings, so that the servers accept writes again.
      *
-     * @throws IOException if one cannot be told; the others have been
+     * @throws IOException if a server could not be updated; all other servers have been updated
      */
     synchronized void lift() throws IOException {
         state = State.OPEN;

@@ -17,14 +17,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the servers behind an address that take writes: a single one, the primary of a Sentinel group, or all primaries of a cluster. It remembers who
- * else can tell, since the one that was named may fail, or leave. Used by one thread.
+ * Discovers the writable servers behind an address: a standalone server, the primary of a Sentinel group, or all
+ * primaries of a cluster. It remembers the other nodes or Sentinels as seeds, because the server that the operator
+ * named may fail or leave. Used by one thread.
  */
 final class SourceFinder {
     private final ImportOptions options;
-    /** Nodes of the cluster, or Sentinels of the group; those that have failed come last. */
+    /** The nodes of the cluster, or the Sentinels of the group. Seeds that have failed come last. */
     private final Set<ShardNode> informants = new LinkedHashSet<>();
-    /** Slots that a cluster is known to serve. */
+    /** The slots that a source cluster is known to serve. */
     private SlotSet served = SlotSet.empty();
 
     SourceFinder(ImportOptions options) {
@@ -33,9 +34,9 @@ final class SourceFinder {
     }
 
     /**
-     * Asks for them.
+     * Returns the current primaries of the source.
      *
-     * @throws IOException if nobody can be reached, or says what no source can be
+     * @throws IOException if no seed is reachable, or the source is in a state that cannot be imported
      */
     List<SourceNode> find() throws IOException {
         List<SourceNode> nodes = askAnybody();
@@ -66,7 +67,7 @@ final class SourceFinder {
                 case "cluster" -> cluster(link);
                 default -> {
                     if (informants.size() > 1) {
-                        throw new IOException(named + " does not belong to the source any more");
+                        throw new IOException(named + " no longer belongs to the source");
                     }
                     yield List.of(single(named));
                 }
@@ -79,13 +80,16 @@ final class SourceFinder {
         }
     }
 
-    /** Valkey has a name of its own for it. */
+    /** Returns the server's mode. Valkey reports it as {@code server_mode} instead of {@code redis_mode}. */
     private static String mode(Answer server) {
         String mode = server.info("server_mode");
         return mode.isEmpty() ? server.info("redis_mode") : mode;
     }
 
-    /** Sentinels mostly have no password where their servers have one, and refuse any. */
+    /**
+     * Retries the address as a Sentinel without a password. Sentinels often have no password even if their servers do,
+     * and then refuse {@code AUTH}.
+     */
     private ShardNode byOpenSentinel(ShardNode named, IOException refusal) throws IOException {
         NodeAccess open = new NodeAccess(
                 RedisAccess.none(), options.access().tls(), options.access().namesCompared());
@@ -111,8 +115,7 @@ final class SourceFinder {
         try (NodeLink link = NodeLink.open(node.address(), options.access())) {
             Answer replication = link.require("INFO", "replication");
             if (replication.info("role").equals("slave")) {
-                throw new IOException(node.address() + " is a replica: name its primary, "
-                        + replication.info("master_host") + ":" + replication.info("master_port"));
+                throw new IOException(node.address() + " is a replica: import from its primary, " + replication.info("master_host") + ":" + replication.info("master_port"));
             }
             checkDatabases(link);
             if (node.clustered()) {
@@ -121,7 +124,10 @@ final class SourceFinder {
         }
     }
 
-    /** Other nodes hear of a move seconds later, and keys of a slot are taken from its owner alone. */
+    /**
+     * Checks the slots against the owner's own view. Other nodes learn of a migration only seconds later, and the keys
+     * of a slot are imported only from its owner.
+     */
     private static void checkSlots(SourceNode node, NodeLink link) throws IOException {
         SlotSet own = primaries(link.require("CLUSTER", "SLOTS").elements(), link).stream()
                 .filter(each -> each.address().id().equals(node.address().id()))
@@ -133,7 +139,7 @@ final class SourceFinder {
         }
     }
 
-    /** Complains of keys in a database that nobody has thought of. Valkey 9 has several in a cluster too. */
+    /** Throws if the server has keys in an unexpected database. Valkey 9 has several databases in cluster mode too. */
     private void checkDatabases(NodeLink link) throws IOException {
         for (int database :
                 Keyspace.parse(link.require("INFO", "keyspace").text()).otherDatabases()) {
@@ -148,11 +154,10 @@ final class SourceFinder {
         }
         String name = options.sentinelName().orElse(names.size() == 1 ? names.get(0) : "");
         if (!names.contains(name)) {
-            throw new IOException(sentinel.node() + " watches "
-                    + (names.isEmpty() ? "nothing" : String.join(", ", names)) + ": say which by --sentinel-name");
+            throw new IOException(sentinel.node() + " monitors " + (names.isEmpty() ? "no primary" : String.join(", ", names)) + ": choose a group with --sentinel-name");
         }
         for (Answer other : sentinel.ask("SENTINEL", "SENTINELS", name).elements()) {
-            // Name, ip and port come first, each behind its label.
+            // The first fields are name, ip and port, each preceded by its label.
             List<Answer> fields = other.elements();
             informants.add(
                     node(fields.get(3).text(), Integer.parseInt(fields.get(5).text())));
@@ -189,25 +194,27 @@ final class SourceFinder {
     private static ShardNode listed(Answer entry, NodeLink teller) {
         List<Answer> fields = entry.elements();
         String host = fields.get(0).text();
-        // A server that does not know its own name for others leaves it out.
+        // A server that does not know its own external address leaves the host empty.
         return new ShardNode(
                 fields.get(2).text(),
                 (host.isEmpty() || host.equals("?")) ? teller.node().host() : host,
                 (int) fields.get(1).integer());
     }
 
-    /** A node that has left its cluster, or has forgotten a primary, would have an import end well without the keys. */
+    /**
+     * Throws if slots have lost their owner. A node that has left its cluster or has forgotten a primary would
+     * otherwise let the import succeed without those keys.
+     */
     private void requireServed(ShardNode teller, SlotSet slots) throws IOException {
         if (slots.isEmpty()) {
-            throw new IOException(teller + " knows no node that has slots: name one that belongs to the cluster");
+            throw new IOException(teller + " knows no node that owns slots: import from a node that belongs to the cluster");
         }
         if (!slots.containsAll(served)) {
-            throw new IOException(teller + " knows no owner of the slots " + served.minus(slots) + " any more");
+            throw new IOException(teller + " no longer knows an owner of the slots " + served.minus(slots));
         }
         if (served.isEmpty() && !slots.equals(SlotSet.all())) {
             options.listener()
-                    .accept(teller + " knows no owner of the slots "
-                            + SlotSet.all().minus(slots) + ": no keys of them are imported.");
+                    .accept(teller + " knows no owner of the slots " + SlotSet.all().minus(slots) + ", so their keys are not imported.");
         }
         served = slots;
     }

@@ -49,7 +49,10 @@ final class SourceHistory {
         }
     }
 
-    /** Checks an {@code INFO replication} from a connection that {@link #connect} has opened. The server may have become a replica since. */
+    /**
+     * Checks an {@code INFO replication} reply from a connection that {@link #connect} has opened. The server may have
+     * become a replica since.
+     */
     synchronized void check(Answer replication) throws DivergedException {
         check(position.runId(), replication);
     }
@@ -66,12 +69,12 @@ final class SourceHistory {
         }
     }
 
-    /** A full sync has begun on a checked connection. */
+    /** Records that a full sync has started on a checked connection. */
     synchronized void onFullSync(String replicationId, long offset) {
         position = new SourcePosition(position.address(), position.runId(), replicationId, offset);
     }
 
-    /** Data up to this offset is about to be written to the cluster. */
+    /** Records that data up to this offset is about to be written to the cluster. */
     synchronized void advanceTo(long offset) {
         position = position.advancedTo(offset);
     }

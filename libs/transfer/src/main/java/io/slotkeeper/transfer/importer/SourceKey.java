@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A key of the source. Nobody changes the name that it gives away. */
+/** A key of the source, with its database. Callers must not modify the name. */
 final class SourceKey {
     private final int database;
     private final byte[] name;
@@ -15,7 +15,7 @@ final class SourceKey {
         this.name = name;
     }
 
-    /** Splits keys into lists of at most this size, each of one database. */
+    /** Splits keys into lists of at most this size, each with keys of one database. */
     static List<List<SourceKey>> pages(List<SourceKey> keys, int size) {
         List<List<SourceKey>> pages = new ArrayList<>();
         for (List<SourceKey> group : keys.stream()

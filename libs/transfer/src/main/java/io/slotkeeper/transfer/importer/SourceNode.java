@@ -4,9 +4,9 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.node.ShardNode;
 
 /**
- * A server of the source that takes writes.
+ * A source server that accepts writes.
  *
- * @param slots those that it owns; all when it is in no cluster
- * @param clustered whether it is in one
+ * @param slots the slots that it owns; all slots if it is standalone
+ * @param clustered whether it runs in cluster mode
  */
 record SourceNode(ShardNode address, SlotSet slots, boolean clustered) {}

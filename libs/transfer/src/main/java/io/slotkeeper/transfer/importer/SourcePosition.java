@@ -3,21 +3,24 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.resp.Answer;
 
 /**
- * How far the data of one source server has been imported.
+ * The position up to which the data of one source server has been imported.
  *
- * @param address of the server, for messages
+ * @param address the address of the server, for messages
  * @param runId identifies the server process
  * @param replicationId identifies its replication history
  * @param offset the newest replication offset whose data may be in the cluster
  */
 record SourcePosition(String address, String runId, String replicationId, long offset) {
-    /** The current position of a server, from its {@code INFO replication}. */
+    /** Returns the current position of a server, from its {@code INFO replication}. */
     static SourcePosition of(String address, String runId, Answer replication) {
         return new SourcePosition(
                 address, runId, replication.info("master_replid"), replication.number("master_repl_offset"));
     }
 
-    /** Whether a server with this run id and this {@code INFO replication} has received every write up to this position. */
+    /**
+     * Returns whether a server with this run ID and this {@code INFO replication} has received every write up to this
+     * position.
+     */
     boolean isContinuedBy(String otherRunId, Answer replication) {
         boolean sameProcess = runId.equals(otherRunId);
         String current = replication.info("master_replid");
@@ -31,7 +34,7 @@ record SourcePosition(String address, String runId, String replicationId, long o
         if (previous.equals(replicationId)) {
             return replication.number("second_repl_offset") > offset;
         }
-        // A primary draws a new replication id when it creates or frees its backlog.
+        // A primary generates a new replication ID when it creates or frees its backlog.
         return sameProcess && replication.info("role").equals("master") && previous.matches("0*");
     }
 

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The connections to one server of the source. One that breaks is opened again, if the server still has its data. Used by one thread. */
+/**
+ * Holds the connections to one source server. A lost connection is reopened, provided that the server still has its
+ * data. Used by one thread.
+ */
 final class SourceReader implements Closeable {
     private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
     private static final int EXISTENCES = 1000;
@@ -47,23 +50,21 @@ final class SourceReader implements Closeable {
         return history;
     }
 
-    /** Whether a key is imported from this server. */
+    /** Returns whether a key is imported from this server. */
     boolean owns(SourceKey key) {
         return (!node.clustered() || node.slots().contains(KeySlot.of(key.name()))) && databases.selects(key);
     }
 
     static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer) throws IOException {
         if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
-            throw new MovedException("the key '" + KeyText.of(key.name())
-                    + "' has moved from " + link.node()
-                    + " to another server of the source: let its slots stay where they are during the import");
+            throw new MovedException("the key '" + KeyText.of(key.name()) + "' has moved from " + link.node() + " to another server of the source: do not migrate the source's slots during the import");
         }
         if (answer.isError()) {
             throw new RefusedByNodeException(link.node(), command, answer);
         }
     }
 
-    /** Lists all keys of a database, some at a time. */
+    /** Lists all keys of a database, one page at a time. */
     void scan(int database, KeyPages pages) throws IOException, InterruptedException {
         String cursor = "0";
         do {
@@ -78,12 +79,12 @@ final class SourceReader implements Closeable {
         } while (!cursor.equals("0"));
     }
 
-    /** Takes in some keys. */
+    /** Receives one page of keys. */
     interface KeyPages {
         void take(List<SourceKey> keys) throws IOException, InterruptedException;
     }
 
-    /** Those of the keys that this server would have, and has not. */
+    /** Returns those of the keys that belong to this server but do not exist on it. */
     List<SourceKey> absent(Collection<SourceKey> keys) throws IOException, InterruptedException {
         List<SourceKey> own = keys.stream().filter(this::owns).toList();
         return patiently(() -> {
@@ -103,24 +104,23 @@ final class SourceReader implements Closeable {
         });
     }
 
-    /** Complains unless all writes to its keys happen at this very server. */
+    /** Throws unless this server receives all writes to its keys: it must be a primary without half-migrated slots. */
     void requireInCharge() throws IOException, InterruptedException {
         Answer replication = ask("INFO", "replication");
         if (replication.info("role").equals("slave")) {
-            throw new IOException(node.address() + " has become a replica: name its primary, "
-                    + replication.info("master_host") + ":" + replication.info("master_port"));
+            throw new IOException(node.address() + " has become a replica: import from its primary, " + replication.info("master_host") + ":" + replication.info("master_port"));
         }
         if (node.clustered()) {
             HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));
         }
     }
 
-    /** Asks the server something over the connection for database 0. */
+    /** Runs a command over the connection for database 0, with retries. */
     Answer ask(String... words) throws IOException, InterruptedException {
         return patiently(() -> link(0).ask(words));
     }
 
-    /** The same for binary words. */
+    /** Runs a command with binary arguments over the connection for database 0, with retries. */
     Answer ask(List<byte[]> words) throws IOException, InterruptedException {
         return patiently(() -> {
             NodeLink link = link(0);
@@ -133,12 +133,12 @@ final class SourceReader implements Closeable {
         });
     }
 
-    /** How many keys without a TTL the imported databases hold. */
+    /** Returns the number of keys without a TTL in the imported databases. */
     long persistentKeys() throws IOException, InterruptedException {
         return KeyCounts.persistent(ask("INFO", "keyspace"), databases.numbers());
     }
 
-    /** The same as {@link #ask(String...)} without patience; empty when it does not answer now. */
+    /** Like {@link #ask(String...)}, but without retries. Returns empty if the request fails. */
     Optional<Answer> askOnce(String... words) {
         try {
             return Optional.of(link(0).ask(words));
@@ -148,7 +148,10 @@ final class SourceReader implements Closeable {
         }
     }
 
-    /** Only to be used within {@link #patiently}, or followed by {@link #close} after a failure. */
+    /**
+     * Returns the connection for a database. Use it only inside {@link #patiently}, or call {@link #close} after a
+     * failure.
+     */
     NodeLink link(int database) throws IOException {
         NodeLink link = links.get(database);
         if (link == null) {
@@ -161,7 +164,7 @@ final class SourceReader implements Closeable {
         return link;
     }
 
-    /** Asks again when the server, or the way to it, fails for a moment. */
+    /** Runs a request, and retries it for up to a minute while the server or the network fails. */
     <T> T patiently(Question<T> question) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
@@ -175,13 +178,13 @@ final class SourceReader implements Closeable {
                 if (forGood || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
-                // The source may answer again by then.
+                // Give the source time to become available.
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }
     }
 
-    /** Another server has the key now. */
+    /** A key has moved to another server of the source. */
     static final class MovedException extends IOException {
         private static final long serialVersionUID = 1L;
 

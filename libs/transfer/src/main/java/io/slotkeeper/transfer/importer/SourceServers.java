@@ -20,8 +20,8 @@ final class SourceServers {
     /**
      * Reads the current positions of the servers.
      *
-     * @param imported what the cluster already holds; each of these positions must be continued by one of the servers
-     * @throws SourceHistory.DivergedException if one is not
+     * @param imported the positions that the cluster already holds; one of the servers must continue each of them
+     * @throws SourceHistory.DivergedException if no server continues one of the positions
      */
     static SourceServers continuing(List<SourcePosition> imported, List<SourceNode> nodes, ImportOptions options)
             throws IOException {

@@ -5,43 +5,45 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Whether the source still has the servers that are followed. For a while nobody may be able to tell, as during its failover. Used by one thread. */
+/**
+ * Checks whether the followed servers are still the source's primaries. The topology may be unknown for a while, for
+ * example during a failover of the source. Used by one thread.
+ */
 final class SourceWatch {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final SourceFinder finder;
     private Optional<Doubt> doubt = Optional.empty();
 
-    /** Why nobody can tell, and since when. */
+    /** The latest discovery failure, and the time since which discovery has been failing. */
     private record Doubt(IOException cause, long sinceNanos) {}
 
     SourceWatch(SourceFinder finder) {
         this.finder = finder;
     }
 
-    /** The source's servers, if somebody says that they are others than these. */
+    /** Returns the source's current primaries if discovery succeeds and they differ from the followed ones. */
     Optional<List<SourceNode>> successorsOf(List<SourceNode> followed) {
         return look().filter(now -> !now.equals(followed));
     }
 
-    /** Whether somebody says that they are these. If not, writes may pass by them. */
+    /** Returns whether discovery succeeds and confirms the followed servers. Otherwise writes may bypass them. */
     boolean confirms(List<SourceNode> followed) {
         return look().filter(followed::equals).isPresent();
     }
 
-    /** Whether nobody could tell the last time. */
+    /** Returns whether the last discovery failed. */
     boolean isInDoubt() {
         return doubt.isPresent();
     }
 
-    /** Complains when that has been so for a minute. */
+    /** Throws if discovery has been failing for a minute. */
     void requireAnswer() throws IOException {
         Optional<IOException> cause = doubt.filter(lasting -> System.nanoTime() - lasting.sinceNanos() > PATIENCE_NANOS)
                 .map(Doubt::cause);
         if (cause.isPresent()) {
             throw new IOException(
-                    "nobody says which servers the source has now ("
-                            + cause.get().getMessage() + ")",
+                    "the source's current primaries could not be determined for a minute (" + cause.get().getMessage() + ")",
                     cause.get());
         }
     }

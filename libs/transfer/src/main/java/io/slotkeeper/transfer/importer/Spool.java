@@ -14,8 +14,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Takes bytes as fast as they come, and gives them to a slower reader. A server drops replicas that let too much wait in its memory, so it waits
- * here, on the disk, in files without a name: they are gone with the process, however that ends. For one writer and one reader.
+ * Buffers bytes on disk between a fast writer and a slower reader. A server disconnects a replica whose output buffer
+ * grows too large, so the backlog has to wait here instead. The files are unlinked, so they disappear when the process
+ * exits for any reason. Supports one writer and one reader.
  */
 final class Spool implements Closeable {
     private static final long SEGMENT = 64L << 20;
@@ -42,12 +43,12 @@ final class Spool implements Closeable {
         this.directory = directory;
     }
 
-    /** How much is still to be read. */
+    /** Returns the number of unread bytes. */
     synchronized long waiting() {
         return waiting;
     }
 
-    /** Writes to it. Closing does nothing: {@link #end} says whether all has come. */
+    /** Returns a stream that writes to the spool. Closing the stream has no effect; call {@link #end} instead. */
     OutputStream output() {
         return new OutputStream() {
             @Override
@@ -67,8 +68,7 @@ final class Spool implements Closeable {
             store(bytes, from, count);
         } catch (IOException e) {
             throw new IOException(
-                    "what has to wait cannot be kept in " + directory + " (" + e.getMessage()
-                            + "): name a directory with more room by --buffer",
+                    "incoming data cannot be buffered in " + directory + " (" + e.getMessage() + "): choose a directory with more free space with --buffer",
                     e);
         }
     }
@@ -87,14 +87,14 @@ final class Spool implements Closeable {
         notifyAll();
     }
 
-    /** Nothing more comes. The reader gets all that is there, and then the failure if there is one. */
+    /** Marks the end of the input. The reader gets all buffered bytes, and then the failure if there is one. */
     synchronized void end(IOException why) {
         ended = true;
         failure = why;
         notifyAll();
     }
 
-    /** Reads what was written; waits for more until it ends. */
+    /** Returns a stream that reads from the spool, and blocks for more bytes until the input ends. */
     InputStream input() {
         return new InputStream() {
             @Override
@@ -113,8 +113,8 @@ final class Spool implements Closeable {
     /**
      * Reads some bytes.
      *
-     * @param patienceMillis how long to wait for the first
-     * @return how many; 0 when none came in time, -1 at the end
+     * @param patienceMillis how long to wait for the first byte
+     * @return the number of bytes; 0 on a timeout, and -1 at the end
      */
     synchronized int take(byte[] into, int from, int count, long patienceMillis) throws IOException {
         awaitBytes(patienceMillis);

@@ -4,12 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** A command of the replication stream. Nobody changes its words. */
+/** A command of the replication stream. Callers must not modify its arguments. */
 final class StreamCommand {
     private final List<byte[]> words;
     private final long position;
 
-    /** @param position the offset behind it */
+    /**
+     * @param position the replication offset at the end of the command
+     */
     StreamCommand(List<byte[]> words, long position) {
         this.words = words;
         this.position = position;
@@ -27,12 +29,12 @@ final class StreamCommand {
         return words.size();
     }
 
-    /** In capitals. */
+    /** Returns the command name in upper case. */
     String name() {
         return text(0);
     }
 
-    /** A word in capitals. */
+    /** Returns an argument in upper case. */
     String text(int index) {
         return new String(words.get(index), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }

@@ -14,12 +14,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Follows a server as a replica does.
+ * Follows a server by replication, like a replica.
  *
  * <pre>
- * copy      the server's dump is restored, key by key
- * follow    commands that say all that a key holds are passed on; other changes are replayed on large keys, and small keys are read again
- * broken    if the stream cannot go on where it broke, there is another copy, and keys that the server does not have any more are deleted
+ * copy     restore the server's RDB key by key
+ * follow   forward commands that define a key's whole value; for other changes, replay the command on a large key,
+ *          and read a small key again
+ * resync   if a partial resync is impossible, run another full sync and delete the keys that the server no longer has
  * </pre>
  */
 final class StreamFollower implements Follower {
@@ -48,10 +49,10 @@ final class StreamFollower implements Follower {
     private volatile long applied = -1;
 
     /**
-     * Has the server begin with its copy.
+     * Starts the full sync.
      *
      * @param sweeps whether the cluster may hold keys that the server does not have
-     * @throws io.slotkeeper.transfer.node.RefusedByNodeException if it feeds no replicas
+     * @throws io.slotkeeper.transfer.node.RefusedByNodeException if the server refuses replication
      */
     StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean sweeps) throws IOException {
         ImportOptions options = context.options();
@@ -97,16 +98,16 @@ final class StreamFollower implements Follower {
         brokenDumps = copied ? 0 : brokenDumps + 1;
         if (brokenDumps == MOST_BROKEN_DUMPS) {
             throw new IOException(
-                    node.address() + " has broken off " + brokenDumps + " dumps in a row; its log says why", why);
+                    node.address() + " has aborted " + brokenDumps + " full syncs in a row; see its log for the cause", why);
         }
         HeapGate.leave();
         copied = false;
         applied = -1;
         feed.close();
         large.clear();
-        // Waits for a server that is just starting.
+        // This retries until a server that is just starting responds.
         reader.ask("PING");
-        listener.accept("The copy begins again: " + why.getMessage() + ".");
+        listener.accept("Restarting the full sync: " + why.getMessage() + ".");
         feed = ReplicationFeed.begin(node.address(), access, reader.history(), directory);
         sweeps = true;
     }
@@ -127,7 +128,10 @@ final class StreamFollower implements Follower {
         copied = true;
     }
 
-    /** A method of its own, so that a value can be collected before the next one is read. Returns false at the end of the RDB. */
+    /**
+     * Loads one key, and returns false at the end of the RDB. This is a separate method so that a value can be
+     * garbage-collected before the next one is read.
+     */
     private boolean loadKey(DumpReader dump) throws IOException {
         Optional<DumpedKey> next = dump.next();
         if (next.isEmpty()) {
@@ -195,7 +199,7 @@ final class StreamFollower implements Follower {
     public Checkpoint checkpoint() throws IOException {
         Optional<Answer> told = control.askOnce("INFO", "replication");
         if (told.isEmpty()) {
-            // Who asks has to look for a successor meanwhile.
+            // Do not retry here: the caller has to look for a successor meanwhile.
             return () -> Checkpoint.State.STALE;
         }
         Answer replication = told.get();

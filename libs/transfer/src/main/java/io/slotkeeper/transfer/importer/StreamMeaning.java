@@ -8,15 +8,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a command of the replication stream does.
+ * Classifies a command of the replication stream by its effect on keys.
  *
  * <pre>
- * DEL, UNLINK, MSET, SET with a fixed time   defines the whole value
- * LMOVE, RPOPLPUSH, SMOVE                    removes an element from one key and adds it to another
- * others with one key                        changes the value
- * any other                                  touches the keys that the source names for it; if it names none, every word may be a key
- * without words, or FLUSHALL and the like    touches all keys
- * a script                                   may change any key: the import fails
+ * command                                     effect
+ * DEL, UNLINK, MSET, SET (absolute TTL only)  defines the whole value
+ * LMOVE, RPOPLPUSH, SMOVE                     removes an element from one key and adds it to another
+ * other commands with one key                 changes the value
+ * any other command                           touches the keys that COMMAND reports, or else every argument
+ * FLUSHALL and similar, or no arguments       touches all keys
+ * a script                                    may change any key, so the import fails
  * </pre>
  */
 final class StreamMeaning {
@@ -30,9 +31,12 @@ final class StreamMeaning {
     private static final Set<String> WHOLE_DATA_SET = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
     private static final Set<String> HOW = Set.of("ASYNC", "SYNC");
     private static final Set<String> FIXED_TIME = Set.of("PXAT", "EXAT");
-    /** Their second key is in another database. */
+    /** Commands whose second key may be in another database. */
     private static final Set<String> ACROSS = Set.of("MOVE", "COPY");
-    /** They have one key, but a replay could give another result: they set a relative TTL, depend on the server version, or read undeclared keys. */
+    /**
+     * Single-key commands whose replay could give a different result: they set a relative TTL, depend on the server
+     * version, or read undeclared keys.
+     */
     private static final Set<String> NOT_REPLAYABLE = Set.of(
             "EXPIRE",
             "PEXPIRE",
@@ -51,10 +55,10 @@ final class StreamMeaning {
 
     /** Receives the effects of a command, in order. */
     interface Listener {
-        /** The following commands are for this database. */
+        /** The following commands apply to this database. */
         void selected(int database);
 
-        /** The command gives the key its whole value, whatever that was before. The key is its first argument. */
+        /** The command sets the key's whole value, regardless of the previous value. The key is its first argument. */
         void defined(List<byte[]> command) throws IOException;
 
         /** The command changes the value of the key at this index. */
@@ -64,9 +68,9 @@ final class StreamMeaning {
         void moved(byte[] from, boolean fromLeft, byte[] to, boolean toLeft) throws IOException;
 
         /**
-         * A word may be a key that has changed.
+         * An argument may be a key that has changed.
          *
-         * @param everywhere in all databases
+         * @param everywhere whether the key may have changed in any database
          */
         void touched(byte[] word, boolean everywhere) throws IOException;
 
@@ -76,7 +80,7 @@ final class StreamMeaning {
         /** The function libraries may have changed. */
         void functionsTouched();
 
-        /** Whether it would be expensive to read this key without need. */
+        /** Returns whether the key is large, so that reading it unnecessarily would be expensive. */
         boolean isLarge(byte[] word);
     }
 
@@ -90,8 +94,7 @@ final class StreamMeaning {
         }
         if (KeyCommands.runsScript(name)) {
             throw new IOException(
-                    "the source replicates scripts in place of their writes, so it does not say which keys they change."
-                            + " Tell it `CONFIG SET lua-replicate-commands yes`, or stop whoever runs them");
+                    "the source replicates scripts instead of their writes, so the import cannot determine which keys they change." + " Run `CONFIG SET lua-replicate-commands yes` on the source, or stop the clients that run scripts");
         }
         switch (name) {
             case "SELECT" -> listener.selected(Integer.parseInt(command.text(1)));
@@ -145,7 +148,7 @@ final class StreamMeaning {
         }
     }
 
-    /** Also recognizes a renamed FLUSHALL. */
+    /** Returns whether the command may flush keys. This also recognizes a renamed FLUSHALL. */
     private static boolean isFlush(String name, StreamCommand command) {
         return command.length() == 1
                 || (command.length() == 2 && HOW.contains(command.text(1)))

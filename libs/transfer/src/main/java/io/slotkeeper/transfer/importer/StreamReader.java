@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads the commands of a replication stream, as many as there are at a time. Used by one thread. */
+/** Parses the commands of a replication stream, in batches of whatever is available. Used by one thread. */
 final class StreamReader implements CommandScanner.Listener {
     private static final int CHUNK = 1 << 18;
     private static final int MOST_COMMANDS = 20_000;
@@ -22,7 +22,7 @@ final class StreamReader implements CommandScanner.Listener {
     private byte[] word = {};
     private int filled;
     private boolean whole;
-    /** Of the command that is being read. */
+    /** The size of the command that is being read. */
     private long commandBytes;
 
     /** @param position the offset at which the stream begins */
@@ -31,20 +31,20 @@ final class StreamReader implements CommandScanner.Listener {
         this.position = position;
     }
 
-    /** The offset up to which it was read. */
+    /** Returns the offset up to which the stream has been read. */
     long position() {
         return position;
     }
 
-    /** Whether it holds the beginning of a command for which it has entered the {@link HeapGate}. */
+    /** Returns whether the reader holds the beginning of a command for which it has entered the {@link HeapGate}. */
     boolean holdsLargeCommand() {
         return commandBytes > HeapGate.FREE_BYTES;
     }
 
     /**
-     * Reads what is there.
+     * Reads the available commands.
      *
-     * @param patienceMillis how long to wait for something; then there may be no command
+     * @param patienceMillis how long to wait for data; the result is empty after a timeout
      * @throws IOException if the stream has ended
      */
     List<StreamCommand> read(long patienceMillis) throws IOException {
@@ -60,7 +60,7 @@ final class StreamReader implements CommandScanner.Listener {
                 break;
             }
             scan(Arrays.copyOf(chunk, count), commands);
-            // The rest of a command is worth waiting for, the next one is not.
+            // Wait for the rest of a partial command, but not for the next command.
             patience = scanner.isBetweenCommands() ? 0 : patienceMillis;
         }
         return commands;
@@ -75,7 +75,7 @@ final class StreamReader implements CommandScanner.Listener {
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             } catch (IllegalArgumentException e) {
-                throw new IOException("this is no replication stream: " + e.getMessage(), e);
+                throw new IOException("invalid replication stream: " + e.getMessage(), e);
             }
             position += next - at;
             at = next;
@@ -92,7 +92,7 @@ final class StreamReader implements CommandScanner.Listener {
     @Override
     public void wordBegins(int index, long length) {
         if (length > Integer.MAX_VALUE - 64) {
-            throw new IllegalArgumentException("a word has " + length + " bytes");
+            throw new IllegalArgumentException("an argument of " + length + " bytes is too large");
         }
         commandBytes += length;
         if (holdsLargeCommand()) {

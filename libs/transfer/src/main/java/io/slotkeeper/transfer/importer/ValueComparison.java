@@ -50,7 +50,9 @@ final class ValueComparison {
             link.send(words.toArray(new byte[0][]));
         }
 
-        /** Returns errors that are about the value or an unknown command, and throws all others. */
+        /**
+         * Reads a reply. Errors about the value or an unknown command are returned, and all other errors are thrown.
+         */
         Answer read() throws IOException {
             Answer answer = link.read();
             if (answer.isError()
@@ -83,7 +85,7 @@ final class ValueComparison {
         this.keepAlive = keepAlive;
     }
 
-    /** False for the types of modules. */
+    /** Returns whether values of this type can be compared, which is false for module types. */
     static boolean supports(String type) {
         return LENGTH_COMMANDS.containsKey(type);
     }
@@ -96,7 +98,7 @@ final class ValueComparison {
         return sameLength(type) >= 0;
     }
 
-    /** -1 if the lengths differ. */
+    /** Returns the common length, or -1 if the lengths differ. */
     private long sameLength(String type) throws IOException {
         long length = source.ask(LENGTH_COMMANDS.get(type), List.of()).integer();
         return length == target.ask(LENGTH_COMMANDS.get(type), List.of()).integer() ? length : -1;
@@ -141,7 +143,10 @@ final class ValueComparison {
         return true;
     }
 
-    /** The lengths are equal, so it is enough to find every element of the source in the target. Duplicates of a scan do no harm. */
+    /**
+     * Looks up every element of the source in the target, which is enough because the lengths are equal. Duplicates in
+     * a scan do no harm.
+     */
     private boolean scan(String command, PageCheck check) throws IOException {
         String cursor = "0";
         do {
@@ -168,7 +173,10 @@ final class ValueComparison {
         return sameValues(pairs, scores, (one, other) -> !other.isAbsent() && score(one) == score(other));
     }
 
-    /** Server versions print the same score with different digits. */
+    /**
+     * Parses a score. Scores are compared as numbers, because server versions print the same score with different
+     * digits.
+     */
     private static double score(Answer answer) {
         return Double.parseDouble(answer.text().replace("inf", "Infinity"));
     }
@@ -183,7 +191,7 @@ final class ValueComparison {
         return fieldExpiries(source, arguments, fields.size()).equals(fieldExpiries(target, arguments, fields.size()));
     }
 
-    /** On a server without the command, no field expires. */
+    /** Returns the expiry times of hash fields. On a server without {@code HPEXPIRETIME}, no field expires. */
     private static List<Long> fieldExpiries(Side side, List<byte[]> arguments, int fields) throws IOException {
         Answer times = side.ask("HPEXPIRETIME", arguments);
         return times.isError()

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Compares all keys of the source and the cluster while the source is being written to. Used by one thread.
+ * Compares all keys of the source and the cluster while clients write to the source. Used by one thread.
  *
  * <pre>
- * scan       every key of the source is compared, and every key of the cluster is looked up in the source
- * recheck    keys that differed are compared again between two points at which the import has caught up. One that the import did not write in
- *            between really differs. The others are changing.
- * complete   the changing keys are compared once more behind the fence of the cut-over, large ones only by type, TTL and length
+ * scan       compare every key of the source, and look up every key of the cluster in the source
+ * recheck    compare the differing keys again, between two points at which the import has caught up; a key that the
+ *            import did not write in between really differs, and the other keys count as changing
+ * complete   compare the changing keys once more during the cutover's fence; large keys only by type, TTL and length
  * </pre>
  */
 final class Verification implements Closeable {
@@ -39,9 +39,9 @@ final class Verification implements Closeable {
     private long incomplete;
     private long differences;
 
-    /** The import that runs meanwhile. */
+    /** The import that runs during the verification. */
     interface Progress {
-        /** For a cluster that no import writes to. */
+        /** Used for a cluster that no import writes to. */
         Progress NONE = new Progress() {
             @Override
             public void keepAlive() {}
@@ -162,9 +162,10 @@ final class Verification implements Closeable {
     }
 
     /**
-     * Compares the changing keys for up to a second, once the source refuses writes and the cluster has caught up.
+     * Compares the changing keys for up to a second. Call it once the source refuses writes and the cluster has caught
+     * up.
      *
-     * @param fenced whether the source still refuses writes; after that, a difference means nothing
+     * @param fenced whether the source still refuses writes; differences are meaningless once the fence has expired
      */
     void complete(BooleanSupplier fenced) throws IOException {
         long begun = System.nanoTime();

@@ -1,5 +1,5 @@
 /**
- * Takes over what another server, Sentinel group or cluster holds, while that is written to: a copy first, then every change, then the
- * cut-over. Methods block.
+ * Imports the data of a live server, Sentinel group or cluster: an initial copy, then every change, and finally the
+ * cutover. Methods block.
  */
 package io.slotkeeper.transfer.importer;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
- * Slots that are moved key by key, as {@code redis-cli --cluster reshard} does and leaves them when it is stopped. Some of their keys are at
- * another node than their owner, and whoever copies what the owners hold misses them.
+ * Detects slots in the middle of a key-by-key migration, as a running or interrupted {@code redis-cli --cluster
+ * reshard} leaves them. Some keys of such a slot are not on its owner, so a copy of the owner's data would miss them.
  */
 public final class HalfMovedSlots {
     /** A node lists migrating slots only in its own line of {@code CLUSTER NODES}. */
@@ -16,9 +16,9 @@ public final class HalfMovedSlots {
     private HalfMovedSlots() {}
 
     /**
-     * Complains if a primary has such slots.
+     * Throws if a primary has slots in the MIGRATING state.
      *
-     * @param clusterNodes its answer to {@code CLUSTER NODES}; an error names none
+     * @param clusterNodes its reply to {@code CLUSTER NODES}; an error reply passes the check
      */
     public static void requireNone(ShardNode primary, Answer clusterNodes) throws IOException {
         if (clusterNodes.isError()) {
@@ -27,8 +27,7 @@ public final class HalfMovedSlots {
         SlotSet slots = SlotSet.ofSlots(
                 MIGRATING.matcher(clusterNodes.text()).results().mapToInt(slot -> Integer.parseInt(slot.group(1))));
         if (!slots.isEmpty()) {
-            throw new IOException("the slots " + slots + " of " + primary
-                    + " are half moved, and some of their keys are at another node: finish that move, or take it back");
+            throw new IOException("the slots " + slots + " of " + primary + " are half migrated, and some of their keys are on another node: finish that migration, or roll it back");
         }
     }
 }

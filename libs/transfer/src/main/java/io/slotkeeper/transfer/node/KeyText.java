@@ -2,13 +2,13 @@ package io.slotkeeper.transfer.node;
 
 import java.nio.charset.StandardCharsets;
 
-/** A key's name for people: keys are any bytes, and of any length. */
+/** Formats key names for messages. A key may contain any bytes and have any length. */
 public final class KeyText {
     private static final int MOST = 100;
 
     private KeyText() {}
 
-    /** One line without control characters. */
+    /** Returns the name as one line without control characters, truncated if it is long. */
     public static String of(byte[] key) {
         String text = new String(key, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}", "?");
         return text.length() <= MOST ? text : text.substring(0, MOST) + "…";

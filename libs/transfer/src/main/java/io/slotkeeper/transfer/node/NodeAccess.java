@@ -5,10 +5,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * How to connect to the nodes.
+ * The settings for connecting to the nodes.
  *
- * @param login user and password
- * @param tls for encrypted connections
- * @param namesCompared whether a certificate has to be that of the node's address; authorities of one's own vouch for the nodes alone
+ * @param login the user and password
+ * @param tls the TLS context; empty for unencrypted connections
+ * @param namesCompared whether a certificate must match the node's address; a private CA signs only the nodes'
+ *     certificates, so it needs no such check
  */
 public record NodeAccess(RedisAccess login, Optional<SSLContext> tls, boolean namesCompared) {}

@@ -15,15 +15,15 @@ import java.net.Socket;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** A connection to one node, logged in. Used by one thread at a time. */
+/** A logged-in connection to one node. Used by one thread at a time. */
 public final class NodeLink implements Closeable {
     private static final int CONNECT_MILLIS = 5_000;
-    /** A server may be busy with one big key for so long. */
+    /** The read and write timeout. A single big key may block a server for this long. */
     private static final int ANSWER_MILLIS = 60_000;
 
     private static final int BUFFER = 1 << 16;
     private static final byte[] LINE_BREAK = {'\r', '\n'};
-    /** Longer than one that says how much follows. */
+    /** Large enough for a RESP length header. */
     private static final int LINE = 32;
 
     private final ShardNode node;
@@ -49,7 +49,8 @@ public final class NodeLink implements Closeable {
         Socket plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
-            // Else the kernel goes on sending after a close or a kill, and an old write may replace a newer one.
+            // Reset on close. Otherwise the kernel keeps sending after a close or a kill, and an old write may
+            // overwrite a newer one.
             plain.setSoLinger(true, 0);
             plain.setSoTimeout(ANSWER_MILLIS);
             plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
@@ -89,15 +90,16 @@ public final class NodeLink implements Closeable {
         return node;
     }
 
-    /** What the node sends besides answers. */
+    /** Returns the raw input, for data other than replies, such as an RDB. */
     public InputStream stream() {
         return in;
     }
 
     /**
-     * Sends a command and waits for its answer, which may be an error.
+     * Sends a command and returns its reply, which may be an error.
      *
-     * @throws RefusedByNodeException if the node runs a long script or loads its data: callers would take that for "no such command"
+     * @throws RefusedByNodeException if the node replies {@code BUSY} or {@code LOADING}, which callers would mistake
+     *     for an unsupported command
      */
     public Answer ask(String... words) throws IOException {
         out.write(new RespWriter().command(words).toArray());
@@ -109,9 +111,9 @@ public final class NodeLink implements Closeable {
     }
 
     /**
-     * The same.
+     * Sends a command and returns its successful reply.
      *
-     * @throws RefusedByNodeException if the answer is an error
+     * @throws RefusedByNodeException if the reply is an error
      */
     public Answer require(String... words) throws IOException {
         Answer answer = ask(words);
@@ -121,11 +123,11 @@ public final class NodeLink implements Closeable {
         return answer;
     }
 
-    /** Appends a command to those that the next {@link #read} or {@link #flush} sends. */
+    /** Buffers a command, which the next {@link #read} or {@link #flush} sends. */
     public void send(byte[]... words) throws IOException {
         out.write(new RespWriter(LINE).begin(words.length).toArray());
         for (byte[] word : words) {
-            // Values may be large: they are not copied once more.
+            // Write each argument directly, to avoid copying large values.
             out.write(new RespWriter(LINE).beginWord(word.length).toArray());
             out.write(word);
             out.write(LINE_BREAK);
@@ -136,18 +138,18 @@ public final class NodeLink implements Closeable {
         out.flush();
     }
 
-    /** The next answer. */
+    /** Flushes the buffered commands and reads the next reply. */
     public Answer read() throws IOException {
         out.flush();
         return answers.read();
     }
 
-    /** A line without its end. */
+    /** Reads a line, without its line break. */
     public byte[] readLine() throws IOException {
         return answers.readLine();
     }
 
-    /** Waits no longer than this for bytes from now on. */
+    /** Sets the timeout for all later reads. */
     public void patience(int millis) throws IOException {
         socket.setSoTimeout(millis);
     }
@@ -155,11 +157,11 @@ public final class NodeLink implements Closeable {
     @Override
     public void close() {
         try (socket) {
-            // The JDK's TLS waits for the other end as for an answer, and a server's fork keeps that open while it
-            // saves.
+            // Closing a JDK TLS socket waits for the peer up to the read timeout, and a server's fork keeps the peer
+            // open while it saves.
             socket.setSoTimeout(1);
         } catch (IOException e) {
-            // It is of no use any more, closed or not.
+            // Ignore the failure: the connection is not used again.
             return;
         }
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** A node answered a command with an error. */
+/** A node replied to a command with an error. */
 public final class RefusedByNodeException extends IOException {
     static final Set<String> BUSY = Set.of("BUSY", "LOADING");
 
@@ -14,34 +14,39 @@ public final class RefusedByNodeException extends IOException {
     private final String code;
     private final String command;
 
-    /** Names the command without its words: one may be a password. */
+    /**
+     * Creates the exception. The message names the command without its arguments, because one of them may be a
+     * password.
+     */
     public RefusedByNodeException(ShardNode node, String command, Answer error) {
         super(node + " refuses " + command + ": " + error.text());
         this.code = error.code();
         this.command = command;
     }
 
-    /** The same with an answer that was read as a line. */
+    /** Creates the exception from a reply that was read as a raw line. */
     public RefusedByNodeException(ShardNode node, String command, String line) {
         this(node, command, Answer.line('-', line.replaceFirst("^[-+]", "").getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Whether it was this command that the node refused. */
+    /** Returns whether the node refused this particular command. */
     public boolean isByCommand(String name) {
         return command.equals(name);
     }
 
-    /** Whether the node runs a long script or loads its data, and so refuses nearly everything. */
+    /**
+     * Returns whether the node is running a long script or loading its data, and therefore refuses nearly all commands.
+     */
     public boolean isBusy() {
         return BUSY.contains(code);
     }
 
-    /** Whether the node has reached its {@code maxmemory}. */
+    /** Returns whether the node has reached its {@code maxmemory}. */
     public boolean isFull() {
         return code.equals("OOM");
     }
 
-    /** Whether nothing but other rights or another login helps. */
+    /** Returns whether the error is permanent, because only different credentials or permissions can fix it. */
     public boolean isForGood() {
         return code.equals("NOPERM") || code.equals("NOAUTH") || code.equals("WRONGPASS");
     }

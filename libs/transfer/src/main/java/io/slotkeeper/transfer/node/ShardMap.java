@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The shards that own slots, as the coordinators say. */
+/** The shards that own slots, according to the coordinators' slot map. */
 public record ShardMap(long version, List<Shard> shards) {
     /**
-     * One of them.
+     * One shard.
      *
-     * @param epoch grows with every primary that is elected
-     * @param nodes replicas first, the primary last
+     * @param epoch the shard epoch, which increases with every elected primary
+     * @param nodes the replicas, followed by the primary
      */
     public record Shard(String id, long epoch, SlotSet slots, List<ShardNode> nodes) {
-        /** Takes the writes. */
+        /** Returns the primary. */
         public ShardNode primary() {
             return nodes.get(nodes.size() - 1);
         }
@@ -43,9 +43,10 @@ public record ShardMap(long version, List<Shard> shards) {
     }
 
     /**
-     * Asks for it.
+     * Fetches the slot map from the coordinators.
      *
-     * @throws CommandFailure if some slots have no owner, or a shard no primary: such a cluster is neither saved nor filled
+     * @throws CommandFailure if some slots have no owner or their shard has no primary; such a cluster can be neither
+     *     backed up nor restored into
      */
     public static ShardMap of(CoordinatorClient client) {
         JsonNode map = Json.parse(client.get("/v1/slots"));
@@ -58,32 +59,31 @@ public record ShardMap(long version, List<Shard> shards) {
         if (owned < KeySlot.SLOTS) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    (KeySlot.SLOTS - owned) + " slots have no shard with a primary. Bring the cluster in order first:"
-                            + " `slotkeeper status` says what is wrong.");
+                    (KeySlot.SLOTS - owned) + " slots have no shard with a primary. Repair the cluster first;" + " `slotkeeper status` shows what is wrong.");
         }
         return new ShardMap(map.path("version").asLong(), shards);
     }
 
     /**
-     * One of them.
+     * Returns the shard with this ID.
      *
-     * @throws CommandFailure if there is none of this name
+     * @throws CommandFailure if there is no such shard
      */
     public Shard shard(String id) {
         return shards.stream()
                 .filter(shard -> shard.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "Shard " + id + " is gone."));
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "Shard " + id + " no longer exists or owns no slots."));
     }
 
-    /** The owner of each slot. */
+    /** Returns the owner of each slot, indexed by slot. */
     public Shard[] owners() {
         Shard[] owners = new Shard[KeySlot.SLOTS];
         shards.forEach(shard -> shard.slots().stream().forEach(slot -> owners[slot] = shard));
         return owners;
     }
 
-    /** The slots that have another owner afterwards. */
+    /** Returns the slots that have a different owner in {@code after}. */
     public static SlotSet moved(List<Shard> before, List<Shard> after) {
         Map<String, SlotSet> owned = before.stream().collect(Collectors.toMap(Shard::id, Shard::slots));
         return after.stream()
@@ -91,7 +91,7 @@ public record ShardMap(long version, List<Shard> shards) {
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** Whether the same shards own the same slots. */
+    /** Returns whether the same shards own the same slots in both maps. */
     public boolean isOwnedAs(ShardMap other) {
         return slots().equals(other.slots());
     }

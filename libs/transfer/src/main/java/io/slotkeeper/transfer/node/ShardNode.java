@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 
-/** Where a node is, as the slot map says. */
+/** The ID and address of a node, as in the slot map. */
 public record ShardNode(String id, String host, int port) {
     static ShardNode of(JsonNode node) {
         return new ShardNode(

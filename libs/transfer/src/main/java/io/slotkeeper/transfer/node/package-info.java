@@ -1,2 +1,2 @@
-/** Direct connections to Redis servers, and which of them serve the cluster's slots. Methods block. */
+/** Direct connections to Redis servers, and the map of the servers that own the cluster's slots. Methods block. */
 package io.slotkeeper.transfer.node;

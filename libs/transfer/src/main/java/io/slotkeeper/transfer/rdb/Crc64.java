@@ -1,11 +1,14 @@
 package io.slotkeeper.transfer.rdb;
 
-/** The checksum of dumps and of {@code DUMP}: CRC-64 by Jones, reflected, beginning with 0. */
+/** The checksum of RDBs and {@code DUMP} payloads: CRC-64/Jones, reflected, with an initial value of 0. */
 final class Crc64 {
     private static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final int AT_ONCE = 8;
     private static final int BYTE = 0xff;
-    /** The first table is for one byte; each other one for a byte that so many follow, so that eight are taken at once. */
+    /**
+     * Slicing-by-8 tables. Table n is for a byte that is followed by n more bytes, so that eight bytes are processed at
+     * once.
+     */
     private static final long[][] TABLES = tables();
 
     private Crc64() {}
@@ -28,7 +31,7 @@ final class Crc64 {
         return tables;
     }
 
-    /** Goes on with a checksum over the bytes from one index up to, and without, another. */
+    /** Continues a checksum over the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
     static long update(long begun, byte[] bytes, int from, int to) {
         long crc = begun;
         int at = from;
@@ -59,7 +62,7 @@ final class Crc64 {
         return crc;
     }
 
-    /** Writes a number of so many bytes, the lowest first. */
+    /** Writes a number as {@code count} little-endian bytes. */
     static void putLittleEndian(long value, byte[] bytes, int at, int count) {
         for (int i = 0; i < count; i++) {
             bytes[at + i] = (byte) (value >>> (Byte.SIZE * i));

@@ -2,7 +2,10 @@ package io.slotkeeper.transfer.rdb;
 
 import java.io.IOException;
 
-/** The input is not an RDB, is damaged, or comes from a server that is newer than this program; the message says which. */
+/**
+ * The input is not an RDB, is damaged, or comes from a server that is newer than this program. The message states
+ * which.
+ */
 public class DumpFormatException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,7 @@ import java.util.Arrays;
  * <p>A length in the input is never trusted: memory is allocated only as the bytes arrive.
  */
 final class DumpInput {
-    /** The longest array that a JVM allocates, less room for the trailer of a payload. */
+    /** The longest array that a JVM allocates, minus room for the trailer of a payload. */
     static final int MAX_ARRAY = Integer.MAX_VALUE - 64;
 
     static final int LENGTH_32 = 0x80;
@@ -21,7 +21,10 @@ final class DumpInput {
     private static final int SIX_BITS = 0x3f;
     private static final int ENCODED = 3;
     private static final int LZF = 3;
-    /** Joining chunks needs twice their size, so anything longer could only end in an OutOfMemoryError. */
+    /**
+     * The size limit of a value. Joining chunks needs twice their size, so a larger value would cause an
+     * OutOfMemoryError.
+     */
     private static final long MAX_VALUE =
             Math.min(MAX_ARRAY, Runtime.getRuntime().maxMemory() / 2);
     /** Limit for strings that are decoded, such as key names. It leaves room for the compressed form. */
@@ -31,7 +34,7 @@ final class DumpInput {
     private final byte[] buffer;
     private int at;
     private int end;
-    /** Bytes that came before the content of the buffer. */
+    /** The number of bytes that preceded the content of the buffer. */
     private long before;
 
     private long checksum;
@@ -57,7 +60,7 @@ final class DumpInput {
         this.end = to;
     }
 
-    /** Bytes read until now. */
+    /** Returns the number of bytes read so far. */
     long position() {
         return before + at;
     }
@@ -129,7 +132,7 @@ final class DumpInput {
 
     private void fill() throws IOException {
         if (!tryFill()) {
-            throw new DumpFormatException("it ends in the middle, after " + before + " bytes");
+            throw new DumpFormatException("the data is truncated after " + before + " bytes");
         }
     }
 
@@ -149,7 +152,7 @@ final class DumpInput {
         summed = at;
     }
 
-    /** The checksum of all that was read from the stream until now. */
+    /** Returns the checksum of all bytes that were read from the stream so far. */
     long checksum() {
         sum();
         return checksum;
@@ -249,11 +252,10 @@ final class DumpInput {
     }
 
     private DumpFormatException tooLarge(String what, long limit) {
-        return new DumpFormatException("it is damaged, or the Java heap is too small for it: " + what + " at byte "
-                + position() + " has more than " + (limit >> 20) + " MiB");
+        return new DumpFormatException("the data is damaged, or the Java heap is too small for it: " + what + " at byte " + position() + " has more than " + (limit >> 20) + " MiB");
     }
 
     DumpFormatException damaged(String what) {
-        return new DumpFormatException("it is damaged: " + what + " at byte " + position());
+        return new DumpFormatException("the data is damaged: " + what + " at byte " + position());
     }
 }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Optional;
 
-/** Values as {@code DUMP} returns and {@code RESTORE} takes them: key metadata if any, type, value, RDB version, checksum. */
+/**
+ * Handles values in the format that {@code DUMP} returns and {@code RESTORE} takes: optional key metadata, type, value,
+ * RDB version, checksum.
+ */
 public final class DumpPayload {
     private static final int VERSION_BYTES = 2;
     static final int TRAILER = VERSION_BYTES + Long.BYTES;
@@ -42,7 +45,7 @@ public final class DumpPayload {
         return payload;
     }
 
-    /** Empty if the payload is malformed or its type is unknown. */
+    /** Parses the header. Returns empty if the payload is malformed or its type is unknown. */
     static Optional<Header> header(byte[] payload) {
         if (payload.length <= TRAILER) {
             return Optional.empty();
@@ -62,7 +65,7 @@ public final class DumpPayload {
         }
     }
 
-    /** The RDB version in the trailer of a payload that is longer than {@link #TRAILER}. */
+    /** Returns the RDB version in the trailer of a payload that is longer than {@link #TRAILER}. */
     static int version(byte[] payload) {
         int at = payload.length - TRAILER;
         return (payload[at] & 0xff) | (payload[at + 1] & 0xff) << Byte.SIZE;

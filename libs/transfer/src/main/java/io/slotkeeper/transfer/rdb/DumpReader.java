@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads one RDB from start to end and verifies its checksum there. It holds one value at a time, which needs twice its size in heap while
- * it is read. Not thread-safe.
+ * Reads one RDB from start to end, and verifies its checksum at the end. It holds one value at a time, which needs
+ * twice its size in heap while it is read. Not thread-safe.
  */
 public final class DumpReader {
     private static final int SLOT_IMPORT = 243;
@@ -52,35 +52,38 @@ public final class DumpReader {
     private boolean over;
 
     /**
-     * Reads the first bytes.
+     * Reads the RDB header.
      *
-     * @param payloads whether values are wanted, and not only names
-     * @throws DumpFormatException if they are no dump
+     * @param payloads whether to return the values too, and not only the names
+     * @throws DumpFormatException if the input is not an RDB
      */
     public DumpReader(InputStream dump, boolean payloads) throws IOException {
         this.in = new DumpInput(dump);
         this.payloads = payloads;
         String magic = latin1(in.read(MAGIC));
         if (!magic.matches(MAGICS)) {
-            throw new DumpFormatException("it does not begin as a dump does");
+            throw new DumpFormatException("the data does not start with an RDB header");
         }
         this.version = Integer.parseInt(magic.replaceAll("[A-Z]", ""));
     }
 
-    /** Libraries of functions that were met until now: their code. */
+    /** Returns the code of the function libraries that were read so far. */
     public List<byte[]> libraries() {
         return List.copyOf(libraries);
     }
 
-    /** Whether the server wrote this RDB as the base of an AOF. Known after the first call of {@link #next()}. */
+    /**
+     * Returns whether the server wrote this RDB as the base of an AOF. The result is valid after the first call of
+     * {@link #next()}.
+     */
     public boolean isAofBase() {
         return aofBase;
     }
 
     /**
-     * The next key; empty at the end. It never waits for bytes beyond the end of the RDB.
+     * Returns the next key, or empty at the end. It never waits for bytes beyond the end of the RDB.
      *
-     * @throws DumpFormatException if the RDB is damaged, or holds what is newer than this program
+     * @throws DumpFormatException if the RDB is damaged, or uses a format that is newer than this program
      */
     public Optional<DumpedKey> next() throws IOException {
         long expires = 0;
@@ -120,9 +123,9 @@ public final class DumpReader {
             return;
         }
         if (AOF_RECORD.matcher(rest).lookingAt()) {
-            throw new AofException("it is an AOF: commands follow its RDB preamble at byte " + end);
+            throw new AofException("the file is an AOF: commands follow its RDB preamble at byte " + end);
         }
-        throw new DumpFormatException("it is damaged: unexpected bytes follow the end of the RDB at byte " + end);
+        throw new DumpFormatException("the data is damaged: unexpected bytes follow the end of the RDB at byte " + end);
     }
 
     private void selectDatabase() throws IOException {
@@ -174,11 +177,10 @@ public final class DumpReader {
     }
 
     private DumpFormatException newer(String what) {
-        return new DumpFormatException("it holds " + what + " of version " + version
-                + " of the format, which is newer than this Slotkeeper, or it is damaged at byte " + in.position());
+        return new DumpFormatException("the data holds " + what + " of RDB version " + version + ", which is newer than this Slotkeeper supports, or it is damaged at byte " + in.position());
     }
 
-    /** The file has metadata, type, name and value. The payload has the same bytes without the name. */
+    /** Reads one key. The file has metadata, type, name and value. The payload has the same bytes without the name. */
     private DumpedKey key(int opcode, long expires) throws IOException {
         long begin = in.position();
         Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
@@ -223,7 +225,7 @@ public final class DumpReader {
         long written = in.littleEndian(Long.BYTES);
         // A server with `rdbchecksum no` writes 0.
         if (written != 0 && written != computed) {
-            throw new DumpFormatException("it is damaged: its checksum is wrong");
+            throw new DumpFormatException("the data is damaged: its checksum is wrong");
         }
     }
 

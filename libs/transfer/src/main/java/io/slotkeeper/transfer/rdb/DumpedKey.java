@@ -30,7 +30,7 @@ public final class DumpedKey {
         this.payload = payload;
     }
 
-    /** 0, except in the RDB of a server with several databases. */
+    /** Returns the database, which is 0 except in the RDB of a server with several databases. */
     public int database() {
         return database;
     }
@@ -43,32 +43,38 @@ public final class DumpedKey {
         return KeySlot.of(name);
     }
 
-    /** Milliseconds since 1970; 0 for never, as in {@code RESTORE}. A time of 0 or below in the file is returned as 1. */
+    /**
+     * Returns the expiry time in milliseconds since 1970, or 0 for none, as in {@code RESTORE}. A time of 0 or below in
+     * the file is returned as 1.
+     */
     public long expiresAtMillis() {
         return expiresAtMillis;
     }
 
-    /** Whether {@code RESTORE} would discard the key at that time. */
+    /** Returns whether {@code RESTORE} would discard the key at that time. */
     public boolean isExpiredAt(long epochMillis) {
         return expiresAtMillis != 0 && expiresAtMillis <= epochMillis;
     }
 
-    /** Bytes of its name, value and metadata in the RDB. */
+    /** Returns the size in bytes of the key's name, value and metadata in the RDB. */
     public long size() {
         return size;
     }
 
-    /** Whether it is a hash of which some fields expire. */
+    /** Returns whether the key is a hash in which some fields expire. */
     public boolean hasFieldTtls() {
         return features.contains(ValueFeature.FIELD_TTL);
     }
 
-    /** Whether only a server with the right module loads it: a module value, or key metadata that may not be ignored. */
+    /**
+     * Returns whether the key needs a module to be loaded: it is a module value, or has key metadata that may not be
+     * ignored.
+     */
     public boolean needsModule() {
         return type == ValueType.MODULE_2 || features.contains(ValueFeature.MANDATORY_KEY_METADATA);
     }
 
-    /** Its value, as {@code RESTORE} takes it; empty if the reader was created without payloads. */
+    /** Returns the value as {@code RESTORE} takes it; empty if the reader was created without payloads. */
     public byte[] payload() {
         return payload;
     }

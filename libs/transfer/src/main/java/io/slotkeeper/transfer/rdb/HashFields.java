@@ -22,7 +22,7 @@ final class HashFields {
 
     private HashFields() {}
 
-    /** A visitor that only notes which features the hash uses. */
+    /** Returns a visitor that only records which features the hash uses. */
     static Visitor collecting(Set<ValueFeature> found) {
         return (nameAndValue, expiresAtMillis) -> {
             if (expiresAtMillis != NO_TTL) {

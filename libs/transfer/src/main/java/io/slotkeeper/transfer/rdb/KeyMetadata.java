@@ -7,7 +7,7 @@ import java.util.Set;
 final class KeyMetadata {
     /** Valkey uses the same opcode for slot imports. */
     static final int OPCODE = 243;
-    /** The first RDB version that has it. */
+    /** The first RDB version that has key metadata. */
     static final int SINCE = 13;
 
     private static final int ALLOW_IGNORE = 1;

@@ -63,14 +63,14 @@ final class Listpack {
         try {
             advance();
         } catch (IOException e) {
-            // The positions in that message refer to the listpack and would mislead.
+            // Replace the message: its positions are relative to the listpack and would mislead.
             DumpFormatException damaged = damaged();
             damaged.initCause(e);
             throw damaged;
         }
     }
 
-    /** The next element; an integer is returned in decimal. */
+    /** Returns the next element; an integer is returned in decimal. */
     byte[] nextText() throws DumpFormatException {
         next();
         if (textLength < 0) {
@@ -130,6 +130,6 @@ final class Listpack {
     }
 
     private static DumpFormatException damaged() {
-        return new DumpFormatException("it is damaged: a listpack is malformed");
+        return new DumpFormatException("the data is damaged: a listpack is malformed");
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.rdb;
 
 import java.util.Optional;
 
-/** Undoes the compression of texts in dumps, LZF. */
+/** Decompresses LZF, which RDBs use for strings. */
 final class Lzf {
     private static final int BYTE = 0xff;
     private static final int LONGEST_LITERAL = 32;
@@ -12,7 +12,7 @@ final class Lzf {
 
     private Lzf() {}
 
-    /** The text; empty when the input does not lead to one of this length. */
+    /** Returns the decompressed bytes, or empty if the input does not decompress to exactly this length. */
     static Optional<byte[]> decompress(byte[] in, int length) {
         if (length > (long) in.length * MAX_EXPANSION) {
             return Optional.empty();
@@ -43,7 +43,7 @@ final class Lzf {
             if (from < 0 || done + count + 2 > length) {
                 return Optional.empty();
             }
-            // One by one: the copy may overlap with what it makes.
+            // Copy byte by byte, because a back reference may overlap its own output.
             for (int i = 0; i < count + 2; i++) {
                 out[done++] = out[from++];
             }

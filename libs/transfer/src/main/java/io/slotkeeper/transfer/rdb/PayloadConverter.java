@@ -71,7 +71,7 @@ final class PayloadConverter {
         }
     }
 
-    /** The scores stay text, so the target parses exactly what the source would have parsed. */
+    /** Converts a sorted set. The scores stay text, so the target parses exactly what the source would have parsed. */
     private void sortedSet() throws IOException {
         for (Listpack elements = new Listpack(in.text()); elements.hasNext(); count++) {
             out.text(elements.nextText());
@@ -120,7 +120,7 @@ final class PayloadConverter {
         return earliest[0];
     }
 
-    /** Redis reads an expiry time of 0 as no TTL, while Valkey reads it as expired. */
+    /** Clamps an expiry time to the range of Redis. Redis reads 0 as no TTL, while Valkey reads it as expired. */
     private static long inRedisRange(long expiresAt) {
         return Math.max(1, Math.min(expiresAt, HashFields.LATEST_IN_REDIS));
     }

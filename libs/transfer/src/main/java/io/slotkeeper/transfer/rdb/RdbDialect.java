@@ -9,24 +9,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The encodings that a server loads with {@code RESTORE}, and the conversion of other encodings to these. Immutable and thread-safe.
+ * The encodings that a server loads with {@code RESTORE}, and the conversion of other encodings to these. Immutable and
+ * thread-safe.
  *
  * <pre>
- * value                     becomes                              unless
- * stream                    the newest encoding that is loaded   entries were released with XNACK
- * hash with field TTLs      the encoding of the other product    the server has no field TTLs
- * the same, no TTL left     a plain hash
- * listpack, quicklist       a plain set, hash, sorted set, list
- * array, key metadata       (no conversion)
+ * value                        converted to                            impossible if
+ * stream                       the newest encoding the server loads    entries were released with XNACK
+ * hash with field TTLs         the other product's encoding            the server has no field TTLs
+ * such a hash, no TTL left     a plain hash
+ * listpack, quicklist          a plain set, hash, sorted set or list
+ * array, key metadata          (no conversion)
  * </pre>
  *
- * <p>A stream keeps its entries, IDs, groups, consumers and pending entries. It loses the statistics that the server does not have, and
- * the state of idempotent producers, which is useless on a server that rejects {@code XADD IDMP}. Released entries are an obstacle: they
- * are pending without a consumer, and dropping them would lose messages.
+ * <p>A stream keeps its entries, IDs, groups, consumers and pending entries. It loses the statistics that the server
+ * does not have, and the state of idempotent producers, which is useless on a server that rejects {@code XADD IDMP}.
+ * Released entries prevent the conversion: they are pending without a consumer, and dropping them would lose messages.
  *
  * @param redisVersion the highest RDB version of Redis that the server loads; Valkey loads up to 11
- * @param valkeyVersion the highest RDB version of Valkey (80 and above) that it loads; 0 for none
- * @param padding the form of listpacks that it can read
+ * @param valkeyVersion the highest RDB version of Valkey (80 and above) that the server loads; 0 for none
+ * @param padding the form of listpacks that the server can read
  */
 public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding padding) {
     private static final Pattern REDIS = versionField("redis_version");
@@ -59,10 +60,10 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
     }
 
     /**
-     * The dialect of a server. A release that is newer than this program counts as the newest known one.
+     * Returns the dialect of a server. A release that is newer than this program counts as the newest known release.
      *
      * @param infoServer the reply to {@code INFO server}
-     * @throws IllegalArgumentException if it names no version
+     * @throws IllegalArgumentException if the reply contains no version
      */
     public static RdbDialect of(String infoServer) {
         Matcher valkey = VALKEY.matcher(infoServer);
@@ -87,7 +88,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
                 .orElseThrow();
     }
 
-    /** What both servers load. Redis 7.4 and Valkey 9 have no common encoding for field TTLs. */
+    /** Returns the encodings that both servers load. Redis 7.4 and Valkey 9 have no common encoding for field TTLs. */
     public RdbDialect commonWith(RdbDialect other) {
         return new RdbDialect(
                 Math.min(redisVersion, other.redisVersion),
@@ -95,7 +96,10 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
                 padding == other.padding ? padding : ListpackPadding.UNKNOWN);
     }
 
-    /** Why the key cannot be converted for this server; empty if it can, or need not be. The key needs no payload. */
+    /**
+     * Returns why the key cannot be converted for this server; empty if it can be, or needs no conversion. The key
+     * needs no payload.
+     */
     public Optional<String> obstacle(DumpedKey key) {
         return obstacle(key.type(), key.features());
     }
@@ -119,7 +123,10 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
                         : "values of RDB type " + type.tag() + " need Redis 5");
     }
 
-    /** What the conversion of the key drops; empty if it drops nothing, or if there is an obstacle. The key needs no payload. */
+    /**
+     * Returns what the conversion of the key drops; empty if it drops nothing, or if there is an obstacle. The key
+     * needs no payload.
+     */
     public Optional<String> loss(DumpedKey key) {
         if (loads(key.type().since()) || obstacle(key).isPresent()) {
             return Optional.empty();
@@ -171,7 +178,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
         return ListpackRepadder.repad(converted, new DumpPayload.Header(target.get(), header.typeIndex()), padding);
     }
 
-    /** The best other encoding of a value that this server loads. */
+    /** Returns the best alternative encoding of a value that this server loads. */
     private Optional<ValueType> substitute(ValueType type, Set<ValueFeature> features) {
         List<ValueType> candidates =
                 switch (type) {

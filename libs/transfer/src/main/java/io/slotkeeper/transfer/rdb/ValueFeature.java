@@ -1,6 +1,9 @@
 package io.slotkeeper.transfer.rdb;
 
-/** What a key uses beyond its type. This decides whether it can be converted for a server that lacks its encoding. */
+/**
+ * A feature that a key uses beyond its type. The features decide whether the key can be converted for a server that
+ * lacks its encoding.
+ */
 enum ValueFeature {
     /** A module has attached metadata to the key (Redis 8.6). */
     KEY_METADATA,

@@ -42,7 +42,7 @@ enum ValueShape {
         this.streamEncoding = streamEncoding;
     }
 
-    /** The number of the encoding in {@link StreamLayout}; 0 for other values. */
+    /** Returns the number of the encoding in {@link StreamLayout}, or 0 for values other than streams. */
     int streamEncoding() {
         return streamEncoding;
     }
@@ -83,7 +83,7 @@ enum ValueShape {
         }
     }
 
-    /** The insert position, if there is one; then each element with its index and its kind. */
+    /** Skips an array: the insert position, if there is one, and then each element with its index and its kind. */
     private static void array(DumpInput in) throws IOException {
         long elements = in.length();
         if (in.number() != 0) {

@@ -3,11 +3,11 @@ package io.slotkeeper.transfer.rdb;
 import java.util.Optional;
 
 /**
- * The types of values in dumps.
+ * The value types of the RDB format.
  *
- * <p>Each names the first version of the format that has it. {@code RESTORE} refuses payloads of later versions than the server's own, so a
- * payload names the earliest that is true: then an older server takes all that it can read from the dump of a newer one, and Valkey takes
- * it from Redis.
+ * <p>Each type records the first RDB version that has it. {@code RESTORE} refuses a payload whose version is newer than
+ * the server's own, so payloads are labelled with the earliest valid version. An older server then accepts every value
+ * that it can read from a newer server's RDB, and Valkey accepts values from Redis.
  */
 enum ValueType {
     STRING(0, 6, ValueShape.TEXT),
@@ -40,11 +40,11 @@ enum ValueType {
     STREAM_5(27, 14, ValueShape.STREAM_5),
     ARRAY(28, 14, ValueShape.ARRAY);
 
-    /** Where the formats of Redis and Valkey diverge. */
+    /** The RDB versions at which the formats of Redis and Valkey diverge. */
     static final class Dialect {
         /** The first version of Valkey's own format, in which new type numbers have other meanings. */
         static final int VALKEY = 80;
-        /** The last version that both have. */
+        /** The last version that Redis and Valkey share. */
         static final int COMMON = 11;
 
         private Dialect() {}
@@ -63,7 +63,7 @@ enum ValueType {
         this.shape = shape;
     }
 
-    /** The type with this tag in a dump of this version; absent when it is newer than this program. */
+    /** Returns the type with this tag in an RDB of this version, or empty if the type is newer than this program. */
     static Optional<ValueType> of(int tag, int version) {
         return Optional.ofNullable((isOfValkey(version) ? IN_VALKEY : IN_REDIS)[tag]);
     }

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A bucket, the client that reaches it, and the memory budget that all uploads share. */
 final class S3Bucket {
-    /** Uploads take turns when their parts do not all fit into this many MiB. */
+    /** The buffer budget in MiB. Uploads wait for each other when their parts do not all fit into it. */
     static final int BUFFER_MIB = 64;
 
     private static final int NOT_FOUND = 404;

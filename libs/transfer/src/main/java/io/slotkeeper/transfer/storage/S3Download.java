@@ -58,7 +58,10 @@ final class S3Download extends InputStream {
         }
     }
 
-    /** The entity tag makes the request fail if the object has been replaced. */
+    /**
+     * Resumes the download at the current position. The entity tag makes the request fail if the object has been
+     * replaced.
+     */
     private void reconnect() throws IOException {
         response.abort();
         response = bucket.call(

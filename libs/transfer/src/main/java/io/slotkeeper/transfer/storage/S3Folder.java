@@ -70,7 +70,10 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
                 s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
     }
 
-    /** Only warns on failure: many policies do not allow these requests and leave the job to a lifecycle rule. */
+    /**
+     * Aborts the incomplete uploads. A failure is only logged, because many policies deny these requests and leave the
+     * job to a lifecycle rule.
+     */
     @Override
     public void abortUploads() {
         try {
@@ -92,7 +95,7 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
         }
     }
 
-    /** Servers that store objects in a file system keep an entry for the prefix. */
+    /** Deletes the entry for the prefix, which servers that store objects in a file system keep. */
     @Override
     public void removeIfEmpty() throws IOException {
         if (!prefix.isEmpty() && list().isEmpty()) {

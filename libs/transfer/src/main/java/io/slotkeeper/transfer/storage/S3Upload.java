@@ -16,7 +16,7 @@ final class S3Upload extends Folder.Upload {
     private static final int MIB = 1 << 20;
     private static final int MIN_PART_MIB = 8;
     private static final int MAX_PART_MIB = 1024;
-    /** The limit of S3. */
+    /** The maximum number of parts that S3 allows. */
     private static final int MAX_PARTS = 10_000;
 
     private static final byte[] NO_BUFFER = {};
@@ -35,7 +35,10 @@ final class S3Upload extends Folder.Upload {
         this.partMib = partMib(expectedBytes);
     }
 
-    /** All parts have the same size, as some servers require. It allows for an object of twice the expected size. */
+    /**
+     * Returns the part size, which allows for an object of twice the expected size. All parts have the same size, as
+     * some servers require.
+     */
     static int partMib(long expectedBytes) {
         return (int) Math.min(MAX_PART_MIB, Math.max(MIN_PART_MIB, 2 * expectedBytes / MAX_PARTS / MIB + 1));
     }

@@ -35,7 +35,7 @@ public final class Storage implements AutoCloseable {
         this.options = options;
     }
 
-    /** Whether a location is meant as a URL. Such a location is never taken for a path. */
+    /** Returns whether a location is meant as a URL. Such a location is never treated as a path. */
     public static boolean isUrl(String location) {
         return URL.matcher(location).matches();
     }
