@@ -1,21 +1,24 @@
 package io.slotkeeper.core.analysis;
 
-/** What a diagnosis calls for. */
+/** The action that a diagnosis calls for. */
 public enum Action {
-    /** Promote a replica, if the guards allow it. */
+    /** Promote a replica, if the failover checks allow it. */
     PROMOTE,
-    /** Fence the old primary first, then promote a replica, if the guards allow it. */
+    /** Fence the old primary and then promote a replica, if the failover checks allow it. */
     FENCE_AND_PROMOTE,
-    /** Wait until the old primary's lease is over for certain, then promote a replica, if the guards allow it. */
+    /**
+     * Wait until the old primary's lease has certainly expired and then promote a replica, if the failover checks allow
+     * it.
+     */
     WAIT_AND_PROMOTE,
-    /** Hand over to a replica that can serve, without loss. */
+    /** Switch over to a healthy replica, without data loss. */
     SWITCH_OVER,
-    /** Repair the node so that it agrees with the slot map. */
+    /** Repair the node so that it matches the slot map. */
     RECONCILE,
-    /** Tell people. */
+    /** Only notify the operator. */
     ALERT;
 
-    /** Whether it ends with another primary. */
+    /** Returns whether the action is a failover. */
     public boolean promotes() {
         return this == PROMOTE || this == FENCE_AND_PROMOTE || this == WAIT_AND_PROMOTE;
     }

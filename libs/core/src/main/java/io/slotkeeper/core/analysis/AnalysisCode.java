@@ -12,33 +12,33 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The analysis table: one row per diagnosis, most urgent first. The names are stable: they stand in the history, the
- * metrics and the interfaces.
+ * The analysis table, with one row for each diagnosis, most urgent first. The names are stable, because they appear in
+ * the history, the metrics and the APIs. A test compares the codes and actions below with the constants.
  *
  * <pre>
- * code                     evidence                                                            action
- * SHARD_LOST               every node's agent says: process gone                               alert
- * PRIMARY_KILLED           the primary's agent says: process gone, and that it has killed it    promote
- * PRIMARY_CRASHED          the primary's agent says: process gone, or another node there        promote
- * PRIMARY_RESTARTED_EMPTY  the primary came back with less than a replica holds                fence and promote
- * PRIMARY_LOADING          it has restarted and reads its data from disk, a replica has it ready  fence and promote
- * PRIMARY_HUNG             no answer, and stopped or stuck, or longer than busy-after          fence and promote
- * PRIMARY_BUSY             no answer, but at work, or nobody can see what it does              alert
- * PRIMARY_UNREACHABLE      agent lost, it answers neither the leader nor any replica's agent   wait and promote
- * PRIMARY_PARTITIONED      agent lost, no answer to the leader, but to a replica's agent       wait and promote
- * PRIMARY_REFUSES_WRITES   it answers, but refuses writes or clients: a full disk, for example  switch over
- * AGENT_LOST               an agent is lost and neither row above holds                        alert
- * SPLIT_CLAIM              a node that is not the primary claims slots of the shard            reconcile
- * WRONG_PRIMARY            a replica follows another node, or none                             reconcile
- * OPEN_SLOT                a node has slots on their way that no operation moves               reconcile
- * FOREIGN_CHANGE           the primary owns more or fewer slots than in the slot map           reconcile
- * NODE_UNUSABLE            an agent says: the node answers, but does not let it work           alert
- * COPY_WITHHELD            primary and replica may each hold writes that the other lacks       alert
- * REPLICA_REFUSES_WRITES   a replica would refuse writes or clients, were it promoted          alert
- * REPLICA_DOWN             its agent says: process gone or silent, or another node there       alert
- * REPLICA_CUT_OFF          a replica is up and has received nothing for some seconds           alert
- * SHARD_WITHOUT_REPLICA    no replica is up                                                    alert
- * COPY_POSTPONED           a restarted primary waits for a replica that may hold more          alert
+ * code                     condition                                                              action
+ * SHARD_LOST               the agents report that every node is down                              alert
+ * PRIMARY_KILLED           the primary is down because its agent killed it                        promote
+ * PRIMARY_CRASHED          the primary is down, or a different node answers at its address        promote
+ * PRIMARY_RESTARTED_EMPTY  the primary restarted with less data than a replica has                fence and promote
+ * PRIMARY_LOADING          the primary is loading after a restart, and a replica has the data     fence and promote
+ * PRIMARY_HUNG             the primary is stopped or stuck, or unresponsive beyond busy-after     fence and promote
+ * PRIMARY_BUSY             the primary does not respond; it is busy, or its state is unknown      alert
+ * PRIMARY_UNREACHABLE      no heartbeats; neither the leader nor a replica's agent reaches it     wait and promote
+ * PRIMARY_PARTITIONED      no heartbeats; a replica's agent reaches it, but the leader does not   wait and promote
+ * PRIMARY_REFUSES_WRITES   the primary rejects writes or clients, for example on a full disk      switch over
+ * AGENT_LOST               an agent sends no heartbeats, and no row above explains it             alert
+ * SPLIT_CLAIM              a node other than the primary claims slots of the shard                reconcile
+ * WRONG_PRIMARY            a replica replicates from the wrong node, or from none                 reconcile
+ * OPEN_SLOT                slots are IMPORTING or MIGRATING without an operation                  reconcile
+ * FOREIGN_CHANGE           the primary's slots differ from the slot map                           reconcile
+ * NODE_UNUSABLE            a node responds, but its agent cannot work with it                     alert
+ * COPY_WITHHELD            the primary and a replica may each have writes that the other lacks    alert
+ * REPLICA_REFUSES_WRITES   a replica would reject writes or clients if it were promoted           alert
+ * REPLICA_DOWN             a replica is down or unresponsive, or another node has its address     alert
+ * REPLICA_CUT_OFF          a replica is up, but has received no replication data for seconds      alert
+ * SHARD_WITHOUT_REPLICA    no replica is up                                                       alert
+ * COPY_POSTPONED           a restarted primary waits for a replica that may have newer data       alert
  * </pre>
  */
 public enum AnalysisCode {

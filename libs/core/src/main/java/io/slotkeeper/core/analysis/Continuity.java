@@ -1,12 +1,12 @@
 package io.slotkeeper.core.analysis;
 
-/** What this coordinator's own probes show about a node since the last heartbeat of its agent. */
+/** Whether a node has restarted since its agent's last heartbeat, according to this coordinator's own probes. */
 public enum Continuity {
-    /** The node reports the same run id. */
+    /** The node reports the same run ID. */
     SAME_PROCESS,
-    /** The node reports another run id. */
+    /** The node reports a different run ID. */
     RESTARTED,
-    /** The node does not disclose its run id, and a probe went unanswered. */
+    /** The node does not reveal its run ID, and a probe went unanswered. */
     INTERRUPTED,
     UNKNOWN
 }

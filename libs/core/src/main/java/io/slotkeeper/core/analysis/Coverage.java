@@ -7,77 +7,86 @@ import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.Optional;
 
 /**
- * What a primary that has started, and so holds back copies, has of what a replica holds. The first row that applies:
+ * The result of comparing the data of a primary that blocks full syncs, after a restart or a promotion, with the data
+ * of a replica. The comparison is pure, and the first matching row applies. "History" means the {@link Lineage} stored
+ * in the data.
  *
  * <pre>
- * evidence                                                                      coverage
- * the replica holds nothing, or is of the primary's present history             ALL
- * the primary was elected since it started, so few keys may be all there are:
- *     it has started from an old dump, and the replica has more                 LESS
- *     the replica has not far more keys                                         ALL
- *     lineages: the primary's covers the replica's                              ALL
- *               any other                                                       LESS
- *     no lineages: the primary is empty                                         LESS
- *                  any other                                                    UNKNOWN
- * the primary is empty                                                          LESS
- * an agent has yet to say how old its data is                                   AWAITED
- * both come from one dump's history: the replica stopped before the dump        ALL
- *                                    the replica has taken more since           LESS
- * both started from dumps of one history, the replica from the later one, and
- * the primary has hardly been written to since                                  LESS
- *                             has been written to                               APART
- * lineages ({@link Lineage}): the primary's is empty, and it has far fewer keys LESS
- *                             alike, and the replica is beyond its dump         LESS
- *                             alike, and each has writes after that dump        APART
- *                             alike, its file does not say where it ends, the
- *                             replica has writes after the note, and
- *                                 the primary has no more keys, and has taken
- *                                 no write since its start                      LESS
- *                                 any other                                     UNKNOWN
- *                             the primary's covers the replica's                ALL
- *                             the replica's covers the primary's, and that one
- *                             has hardly been written to since                  LESS
- *                             any other                                         APART
- * no lineages (Redis 6.2):    the replica has far more keys                     LESS
- *                             an agent cannot read its node's data              ALL
- *                             it was never linked, and started no earlier than  ALL
- *                             the primary
- *                             it was linked until the primary's former process
- *                             ended, and that one has hardly been written to    LESS
- *                             any other                                         UNKNOWN
+ * condition                                                                                   result
+ * the replica is empty, or has the primary's current replication id                           ALL
+ * the primary was elected after it started, so a low key count may be correct:
+ *     it started from an old RDB, and the replica has more of the later writes                LESS
+ *     the replica does not have far more keys                                                 ALL
+ *     both have a history, and the primary's covers the replica's                             ALL
+ *     both have a history, otherwise                                                          LESS
+ *     no history, and the primary is empty                                                    LESS
+ *     no history, otherwise                                                                   UNKNOWN
+ * the replica has the replication id of the primary's RDB, and stopped before that RDB        ALL
+ * the primary is empty                                                                        LESS
+ * the replica has the replication id of the primary's RDB, and has more of the later writes   LESS
+ * both started from RDBs with the same replication id, and the replica's RDB is newer:
+ *     the primary has accepted few writes since                                               LESS
+ *     otherwise                                                                               DIVERGED
+ * an agent has not yet reported how old its node's data is                                    AWAITED
+ * both have a history:
+ *     the primary's history is empty, and the primary has far fewer keys                      LESS
+ *     the histories are equal, and the primary started from an RDB:
+ *         the replica's offset is ahead of the primary's                                      LESS
+ *         each has writes after that RDB                                                      DIVERGED
+ *     the histories are equal, the primary's file has no end offset, and the replica has
+ *     writes after the last checkpoint:
+ *         the primary has no more keys, and has accepted no write since it started            LESS
+ *         otherwise                                                                           UNKNOWN
+ *     the primary's history covers the replica's                                              ALL
+ *     the replica's history covers the primary's, which has accepted few writes since         LESS
+ *     otherwise                                                                               DIVERGED
+ * no history (Redis 6.2):
+ *     the replica has the replication id of the primary's RDB                                 DIVERGED
+ *     the replica has far more keys                                                           LESS
+ *     an agent cannot read its node's data                                                    ALL
+ *     the replica has never synced, and started no earlier than the primary                   ALL
+ *     the replica was connected until the primary's previous process exited, and the
+ *     primary has accepted few writes since                                                   LESS
+ *     otherwise                                                                               UNKNOWN
  * </pre>
- *
- * Pure.
  */
 public enum Coverage {
-    /** Everything: the replica may copy the primary. */
+    /** The primary has all of the replica's data, so a full sync is safe. */
     ALL,
-    /** Less: the replica has to take over, or its writes are lost. */
+    /** The primary has less data. The replica must be promoted, or its writes are lost. */
     LESS,
-    /** Each holds writes that the other lacks: people have to choose. */
+    /** The data has diverged: each node has writes that the other lacks. The operator has to choose. */
     APART,
-    /** Nobody can tell: people have to choose. */
+    /** The data cannot be compared. The operator has to choose. */
     UNKNOWN,
-    /** It is about to be told. */
+    /** The comparison needs a report that an agent is about to send. */
     AWAITED;
 
-    /** A replica with more than so many times the keys holds data that its primary has lost. */
+    /**
+     * A replica with more than this multiple of the primary's keys is assumed to hold data that the primary has lost.
+     */
     private static final long FAR_MORE_KEYS = 2;
 
-    /** What a primary may have taken since its start, and lose, so that everything else is kept without asking. */
+    /**
+     * The amount of writes since the primary's start that may be discarded, without asking the operator, to keep the
+     * replica's data.
+     */
     private static final long FEW_BYTES = 1 << 20;
 
     private static final long FRESH_SECONDS = 60;
 
-    /** A link that broke so long before the primary's new process began broke because the former one had ended. */
+    /**
+     * If a replication link broke at most this long before the primary's new process started, the exit of the old
+     * process is assumed to be the cause.
+     */
     private static final long RESTART_SECONDS = 15;
 
-    /** Whether people have to choose. */
+    /** Returns whether the operator has to choose which data to keep. */
     boolean isUndecided() {
         return this == APART || this == UNKNOWN;
     }
 
-    /** Compares a primary with one of its replicas; both have reported. */
+    /** Compares a primary with one of its replicas. Both nodes must have a reported state. */
     public static Coverage of(NodeSight primary, NodeSight replica) {
         NodeView mine = primary.view().orElseThrow();
         NodeView theirs = replica.view().orElseThrow();
@@ -101,7 +110,7 @@ public enum Coverage {
         if (linked
                 || isAwaited(primary, replica)
                 || replica.data().filter(data -> data.isOutdated(theirs)).isPresent()) {
-            // Linked: it has lost its link to the primary's former process, and nobody has said so yet.
+            // A link that is reported as up is stale: it led to the primary's previous process.
             return AWAITED;
         }
         Optional<Lineage> line = primary.data().flatMap(DataReport::lineage);
@@ -113,8 +122,8 @@ public enum Coverage {
     }
 
     /**
-     * The same for a node that has not restarted, and that the primary of the map has begun to follow: one that is fenced, and was elected before
-     * that one, has won by gossip alone.
+     * Compares a node that has not restarted with the primary of the slot map, which has started to replicate from that
+     * node. If the node is fenced and was elected before the primary, it has won only by gossip, and has less data.
      */
     public static Coverage ofWinner(NodeSight winner, NodeSight primary) {
         if (winner.view().filter(NodeView::fenced).isEmpty()) {
@@ -126,7 +135,10 @@ public enum Coverage {
         return newestElection(winner) < newestElection(primary) ? LESS : ALL;
     }
 
-    /** Both have restarted, and neither's data is known to be newer: but the primary has served since, and notes nothing before it may feed others. */
+    /**
+     * Returns whether the primary's data counts although both nodes have restarted and neither is known to have newer
+     * data. The primary has served since its restart, but writes no checkpoint until its full syncs are enabled.
+     */
     public static boolean isAsGood(NodeSight primary, NodeSight winner) {
         NodeView mine = primary.view().orElseThrow();
         NodeView theirs = winner.view().orElseThrow();
@@ -145,7 +157,10 @@ public enum Coverage {
                 .orElse(0L);
     }
 
-    /** A former primary that comes back from an old dump may have more keys than there are by now. */
+    /**
+     * Compares an elected primary. A former primary that restarts from an old RDB may have more keys than the current
+     * data set.
+     */
     private static Coverage ofElected(NodeSight primary, NodeSight replica) {
         NodeView mine = primary.view().orElseThrow();
         if (mine.lacksWritesOf(replica.view().orElseThrow())) {
@@ -169,20 +184,21 @@ public enum Coverage {
         return primary.dataAwaited() || replica.dataAwaited();
     }
 
-    private static Coverage byLineage(NodeSight primary, NodeSight replica, Lineage mine, Lineage theirs) {
-        if (mine.last().isEmpty() && hasFarMoreKeys(primary, replica)) {
-            // Valkey without Lua lists functions, but takes no note.
+    private static Coverage byLineage(NodeSight primary, NodeSight replica, Lineage primaryHistory, Lineage replicaHistory) {
+        if (primaryHistory.last().isEmpty() && hasFarMoreKeys(primary, replica)) {
+            // Valkey without Lua lists functions, but cannot store the history.
             return LESS;
         }
-        if (mine.covers(theirs)) {
-            return theirs.covers(mine) ? ofSameNote(primary, replica) : ALL;
+        if (primaryHistory.covers(replicaHistory)) {
+            return replicaHistory.covers(primaryHistory) ? ofSameNote(primary, replica) : ALL;
         }
-        return theirs.covers(mine) ? lessOrApart(primary, replica) : APART;
+        return replicaHistory.covers(primaryHistory) ? lessOrApart(primary, replica) : APART;
     }
 
     /**
-     * An append-only file may end anywhere behind its last note, so the replica takes over as after any crash. But the file may be whole as well:
-     * no write that the replica is seen to lack is given up for a guess.
+     * Compares two nodes with the same last checkpoint. An AOF may end anywhere after that checkpoint, so the replica
+     * is promoted, as after any crash. The AOF may also be complete, so writes that the replica visibly lacks are never
+     * discarded on a guess.
      */
     private static Coverage ofSameNote(NodeSight primary, NodeSight replica) {
         if (!primary.view().orElseThrow().resumed().replicationId().isEmpty()) {
@@ -199,25 +215,34 @@ public enum Coverage {
         return isUntouched(primary) && !mayBeAhead ? LESS : UNKNOWN;
     }
 
-    /** Its report on the data may be a second older than its view. */
+    /**
+     * Returns whether the primary has accepted no write since it started. It also checks the reported state, because
+     * the data report may be a second older.
+     */
     private static boolean isUntouched(NodeSight primary) {
         return primary.data().filter(DataReport::untouched).isPresent()
                 && primary.view().orElseThrow().refusesWrites();
     }
 
-    /** Offsets go on through a promotion: a primary that died before it could note one may have fed the replica under another id. */
+    /**
+     * Compares offsets regardless of the replication id, because offsets continue across a promotion. A primary that
+     * died before it could record its promotion may have replicated under another id.
+     */
     private static boolean isBeyondDump(NodeSight primary, NodeSight replica) {
         return replica.view().orElseThrow().synced() && replica.offset() > primary.offset();
     }
 
-    /** The replica received more than the RDB holds, and not only pings. */
+    /** Returns whether the replica received writes, and not only pings, beyond the end of the primary's RDB. */
     private static boolean hasWritesAfterDump(NodeSight primary, NodeSight replica) {
         return replica.view().orElseThrow().synced()
                 && replica.offset() >= primary.view().orElseThrow().resumed().offset()
                 && replica.data().filter(DataReport::beyondNote).isPresent();
     }
 
-    /** The replica holds more of what was on the disks: that counts unless the primary has been written to since. */
+    /**
+     * Decides when the replica has more of the old data: the replica wins, unless the primary has accepted significant
+     * writes since.
+     */
     private static Coverage lessOrApart(NodeSight primary, NodeSight replica) {
         return hasFarMoreKeys(primary, replica) || hasTakenLess(primary, replica) ? LESS : APART;
     }
@@ -232,7 +257,7 @@ public enum Coverage {
         }
         long uptime = primary.data().get().uptimeSeconds();
         if (!theirs.synced()) {
-            // It may have been the primary itself, and hold what this one has lost by its restart.
+            // The replica may have been the primary, and may hold data that the current primary lost in its restart.
             return replica.data().get().uptimeSeconds() > uptime ? UNKNOWN : ALL;
         }
         long apart = replica.data().get().linkDownSeconds() - uptime;
@@ -245,9 +270,11 @@ public enum Coverage {
     }
 
     /**
-     * Whether the primary has taken few writes since its start, or fewer than the replica had taken since the data that it started with. A
-     * server that did not start from a dump counts only while a replica is connected: it may have served for long before. Redis 8 counts what it
-     * has read from its append-only file too.
+     * Returns whether the primary has accepted few writes since it started, or fewer than the replica has beyond the
+     * primary's starting point.
+     *
+     * <p>A server that did not start from an RDB advances its offset only while a replica is connected, so it may have
+     * served for a long time before. Redis 8 also counts the data that it loaded from its AOF.
      */
     private static boolean hasTakenLess(NodeSight primary, NodeSight replica) {
         long start = primary.data().map(DataReport::startOffset).orElse(0L);

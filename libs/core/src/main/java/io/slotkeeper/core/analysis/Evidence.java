@@ -8,9 +8,9 @@ import io.slotkeeper.core.protocol.NodeView;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
-/** The predicates of the analysis table. Pure. */
+/** The conditions of the analysis table. All methods are pure. */
 public final class Evidence {
-    /** A node with more than so many times the keys holds data that its primary has lost. */
+    /** A node with more than this multiple of the primary's keys is assumed to hold data that the primary has lost. */
     private static final long FAR_MORE_KEYS = 2;
 
     private Evidence() {}
@@ -20,10 +20,12 @@ public final class Evidence {
     }
 
     /**
-     * The primary answers but has lost its data, while a replica holds data that was never written under the primary's
-     * present replication history. A primary emptied by FLUSHALL keeps its history, so its replicas share it. One that has
-     * just started, and so holds back copies, may have taken a few writes before anybody looked; or it has started from old data: see
-     * {@link Coverage}. A shard without slots has nothing to lose.
+     * Returns whether the primary is up but has lost data that a replica still holds under an earlier replication id.
+     *
+     * <p>A primary that was emptied by {@code FLUSHALL} does not match, because it keeps the replication id that its
+     * replicas share. A primary that has just started, and therefore blocks full syncs, is judged by {@link Coverage}:
+     * it may have loaded old data, or accepted a few writes before it was checked. A shard without slots has no data to
+     * lose.
      */
     public static boolean restartedEmpty(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
@@ -44,8 +46,8 @@ public final class Evidence {
     }
 
     /**
-     * A former primary claims the slots still and holds what its successor has lost, which died and came back with an older copy before the
-     * two could hear of each other.
+     * Returns whether a former primary still claims the slots and has data that its successor has lost. That happens
+     * when the successor died and restarted with older data before the two nodes could exchange gossip.
      */
     private static boolean isFormerWithMore(ShardView view, NodeSight replica) {
         return claims(view, replica)
@@ -55,8 +57,12 @@ public final class Evidence {
     }
 
     /**
-     * Whether a replica is not to take over before such a former primary follows, and the two can be compared. One whose slots are not its
-     * successor's never will, as it would delete its keys: then a replica that was in sync, or has all that is noted in its data, does not wait.
+     * Returns whether a replica's promotion must wait until a former primary with more data has become a replica, so
+     * that the two can be compared.
+     *
+     * <p>A former primary whose slots differ from its successor's never becomes a replica, because it would delete its
+     * keys. In that case the replica does not wait if it was in sync, or if its replication history covers that of the
+     * former primary.
      */
     public static boolean waitsForFormer(ShardView view, NodeSight replica) {
         boolean synced = replica.view().filter(NodeView::synced).isPresent();
@@ -77,19 +83,24 @@ public final class Evidence {
                         .isPresent();
     }
 
-    /** A primary that has started feeds no replica: one of them holds what it may lack, and only people can say whose data counts. */
+    /**
+     * Returns whether a primary blocks full syncs because a replica may have data that it lacks, and the operator has
+     * to choose which data to keep.
+     */
     static boolean copyWithheld(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && holdsCopiesBack(view)
                 && view.anyReplica(replica -> isUndecided(view.primary(), replica));
     }
 
-    /** A primary that has started feeds no replica, since one of them cannot be compared with it yet. */
+    /** Returns whether a restarted primary blocks full syncs because a replica cannot be compared with it yet. */
     static boolean copyPostponed(ShardView view) {
         return view.anyReplica(replica -> !replica.isUp() && mayOverwrite(view, replica));
     }
 
-    /** Whether a primary that has started holds back copies from a replica that has, or may have, what it lacks. */
+    /**
+     * Returns whether the primary blocks full syncs, and a full sync could overwrite data that only this replica has.
+     */
     public static boolean mayOverwrite(ShardView shard, NodeSight replica) {
         NodeSight primary = shard.primary();
         if (shard.shard().slots().isEmpty()
@@ -102,17 +113,20 @@ public final class Evidence {
                 : primary.view().filter(NodeView::isUnproven).isPresent();
     }
 
-    /** Whether nobody can tell which of the two has the data that counts. */
+    /** Returns whether it is impossible to determine which of the two nodes has the authoritative data. */
     static boolean isUndecided(NodeSight primary, NodeSight replica) {
         return replica.isUpAs(NodeRole.REPLICA) && Coverage.of(primary, replica).isUndecided();
     }
 
-    /** A replica has received nothing for a while, although its primary is up. */
+    /** Returns whether a replica has received no replication data for a while, although its primary is up. */
     static boolean replicaCutOff(ShardView view) {
         return view.primary().isUp() && view.anyReplica(NodeSight::isCutOff);
     }
 
-    /** A replica that was never linked is about to copy the primary, whose data set may be empty by right. */
+    /**
+     * Ignores a replica that has never synced: it is about to run a full sync, and the primary's data set may be
+     * legitimately empty.
+     */
     private static boolean holdsLostData(NodeSight replica, NodeView primary) {
         return replica.isUpAs(NodeRole.REPLICA)
                 && primary.keys() == 0
@@ -122,36 +136,48 @@ public final class Evidence {
                         .isPresent();
     }
 
-    /** Neither the leader nor anybody who could be asked reaches the primary, and its agent is lost. */
+    /**
+     * Returns whether the primary's agent is lost, and neither the leader nor any replica's agent can reach the
+     * primary.
+     */
     static boolean primaryUnreachable(ShardView view) {
         return isCutOff(view) && !view.anyReplica(replica -> maySeePrimary(view, replica));
     }
 
-    /** The leader does not reach the primary, and a replica's agent does. One that nobody guards goes on accepting writes. */
+    /**
+     * Returns whether a replica's agent can reach the primary, but the leader cannot. An unguarded primary does not
+     * match, because it would keep accepting writes.
+     */
     static boolean primaryPartitioned(ShardView view) {
         return isCutOff(view) && view.primary().isGuarded() && replicaSeesPrimary(view);
     }
 
-    /** The agent of a replica has reached the primary. */
+    /** Returns whether the agent of any replica has reached the primary. */
     public static boolean replicaSeesPrimary(ShardView view) {
         return view.anyReplica(
                 replica -> replica.agentAlive() && replica.seesPrimary().orElse(false));
     }
 
-    /** Its agent is lost, and the leader does not reach it. */
+    /** Returns whether the primary's agent is lost, and the leader cannot reach the primary. */
     static boolean isCutOff(ShardView view) {
         return view.primary().agentLost()
                 && view.primary().reachable().filter(reached -> !reached).isPresent();
     }
 
-    /** Who was not asked yet may see it, unless its link is down. A link that is up proves little: it dies slowly. */
+    /**
+     * An agent that has not probed the primary yet may reach it, unless its replication link is down. A link that is up
+     * proves little, because a broken link takes long to time out.
+     */
     private static boolean maySeePrimary(ShardView view, NodeSight replica) {
         return replica.agentAlive()
                 && replica.seesPrimary()
                         .orElseGet(() -> replica.follows(view.primary().id()));
     }
 
-    /** It has come back before anybody could see it gone, and refuses its clients for as long as its data set takes. */
+    /**
+     * Returns whether the primary restarted before it was seen to be down, and rejects clients while it loads its data,
+     * although a replica has that data.
+     */
     static boolean loading(ShardView view) {
         return view.primary().isIn(ProcessState.LOADING)
                 && !view.primary().runId().isEmpty()
@@ -161,7 +187,7 @@ public final class Evidence {
                                 .isPresent());
     }
 
-    /** It lives and answers, and clients get nothing done. */
+    /** Returns whether the primary is up and responds, but rejects writes or clients. */
     static boolean refusesWrites(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary().obstacle().isPresent();
@@ -175,7 +201,10 @@ public final class Evidence {
         return view.shard().state() == ShardState.ACTIVE && view.anyReplica(replica -> claims(view, replica));
     }
 
-    /** A replica of the map says that it is a primary and owns slots of the shard. */
+    /**
+     * Returns whether a node that is a replica in the slot map reports itself as a primary that owns slots of the
+     * shard.
+     */
     public static boolean claims(ShardView view, NodeSight replica) {
         return replica.isUpAs(NodeRole.PRIMARY)
                 && replica.view()
@@ -184,8 +213,8 @@ public final class Evidence {
     }
 
     /**
-     * Whether a node holds far more keys than its shard's primary, and its data does not say that the primary's is newer: what it holds more would
-     * then be copies of slots that were on their way to it.
+     * Returns whether a node has far more keys than its shard's primary, and the replication histories do not show that
+     * the primary's data is newer. If they do, the extra keys are only copies from a migration to that node.
      */
     public static boolean holdsFarMore(ShardView view, NodeSight node) {
         long keys = node.view().map(NodeView::keys).orElse(0L);
@@ -193,7 +222,10 @@ public final class Evidence {
         return keys / FAR_MORE_KEYS > served && !covers(view.primary(), node);
     }
 
-    /** It was the primary, and can follow the present one only by deleting keys which that one may lack: only people can say that it may. */
+    /**
+     * Returns whether a former primary can become a replica only by deleting keys that the current primary may lack.
+     * Only the operator can allow that.
+     */
     public static boolean clingsToKeys(ShardView view, NodeSight node) {
         return node.isUpAs(NodeRole.PRIMARY)
                 && view.primary().isUpAs(NodeRole.PRIMARY)
@@ -208,7 +240,10 @@ public final class Evidence {
                 && (Coverage.of(primary, node).isUndecided() || Coverage.of(primary, node) == Coverage.LESS);
     }
 
-    /** Were the two introduced, gossip would demote the primary; and nobody can tell whose data counts. */
+    /**
+     * Returns whether gossip would demote the primary if the two nodes met, while it is unknown which of them has the
+     * authoritative data.
+     */
     private static boolean outranksWithOtherData(NodeSight primary, NodeSight former) {
         NodeView serving = primary.view().orElseThrow();
         return serving.isUnproven()
@@ -221,7 +256,10 @@ public final class Evidence {
         return view.anyReplica(replica -> isWrong(view, replica));
     }
 
-    /** Whether a replica that is up follows another node than the slot map says, or none. */
+    /**
+     * Returns whether a replica that is up replicates from a node other than the primary in the slot map, or from no
+     * node.
+     */
     static boolean isWrong(ShardView view, NodeSight replica) {
         return replica.isUp()
                 && replica.view()
@@ -239,12 +277,18 @@ public final class Evidence {
                 || replica.isIn(ProcessState.GONE, ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG);
     }
 
-    /** Replicas that nobody has heard of yet, as after the start of a leader, do not count as down. */
+    /**
+     * Returns whether no replica is up. A replica whose first heartbeat is still awaited, as after a leader change,
+     * does not count as down.
+     */
     static boolean withoutReplica(ShardView view) {
         return !view.anyReplica(r -> r.isUp() || r.isUnheard());
     }
 
-    /** Replicas are up beside their primary, and none of them could be promoted yet. */
+    /**
+     * Returns whether the primary and a replica are up, but no replica has finished its first sync, so none could be
+     * promoted.
+     */
     static boolean awaitsFirstCopy(ShardView view) {
         return view.primary().isUp()
                 && view.anyReplica(NodeSight::isUp)

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.analysis;
 
 /**
- * A row of the analysis table that holds for a shard.
+ * A row of the analysis table that matches a shard.
  *
  * @param code the row
- * @param text what it means here, in one sentence
+ * @param text the diagnosis for this shard, as the operator reads it
  */
 public record Finding(AnalysisCode code, String text) {}

@@ -1,16 +1,16 @@
 package io.slotkeeper.core.analysis;
 
-/** What people can do who know that the data of a shard will not come back. Pure. */
+/** Tells the operator how to recover when a shard's data is permanently lost. Pure. */
 public final class LastResort {
     private LastResort() {}
 
-    /** One sentence; of a shard that has slots. */
+    /** Returns the advice as one sentence. The shard must own slots. */
     public static String of(ShardView view) {
         String id = view.shard().id();
-        String reassign = "`slotkeeper reassign " + id + "` gives ";
-        return "If the data of its nodes is lost for good, "
+        String reassign = "run `slotkeeper reassign " + id + "` to give ";
+        return "If the shard's data is permanently lost, "
                 + (view.alone()
-                        ? "`slotkeeper add-shard` forms another shard of new nodes, and then " + reassign
+                        ? "form a shard from new nodes with `slotkeeper add-shard`, then " + reassign
                                 + "it all slots, without the keys."
                         : reassign + "its " + view.shard().slots().size()
                                 + " slots to other shards, without the keys.");

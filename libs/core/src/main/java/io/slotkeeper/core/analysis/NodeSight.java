@@ -17,21 +17,24 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * All that the leader knows of one node at one moment.
+ * A snapshot of everything that the leader knows about one node.
  *
- * @param node as in the slot map
- * @param report newest report of its agent about this very node, or about another one at its address; absent when there is none
- * @param agentAlive reports arrive
- * @param agentLost reports have stopped, are about another node by now, or never came although they were waited for
- * @param reachable whether the node answered the leader's own probe; absent while that is not known
- * @param seesPrimary replica: whether its agent reached the shard's primary when it was asked; absent while not known
- * @param cutOffMillis replica: how long it has received nothing although its primary was up, as far as the leader has seen it; 0 when it does
- * @param data what its agent says of the data that the node has now; absent until the agent has read it
- * @param dataAwaited its agent is about to say that: it has found the node, or another process of it, a moment ago
- * @param condition what its agent tells of what clients would meet there; absent when it does not
- * @param killed why its agent has killed the process that was last seen, {@link KillReason#NONE} when it has not
- * @param usurped this coordinator found another server at its address when it last asked
- * @param abandoned its agent is at another address, and finds another node there, or none
+ * @param node the node, as in the slot map
+ * @param report the latest report of its agent, about this node or about another node at its address; absent if there
+ *     is none
+ * @param agentAlive the agent is sending heartbeats
+ * @param agentLost the heartbeats have stopped, now describe another node, or did not arrive within the initial wait
+ * @param reachable whether the node answered the leader's own probe; absent if unknown
+ * @param seesPrimary for a replica: whether its agent reached the shard's primary on request; absent if unknown
+ * @param cutOffMillis for a replica: how long the leader has observed it receiving no replication data while its
+ *     primary was up; 0 while it replicates
+ * @param data the agent's report on the node's current data; absent until the agent has read it
+ * @param dataAwaited that report is about to arrive, because the agent has only just found the node or a new process of
+ *     it
+ * @param condition the agent's report on write obstacles and configuration; absent if there is none
+ * @param killed the reason why the agent killed the last known process, or {@link KillReason#NONE}
+ * @param usurped this coordinator's last probe found a different server at the node's address
+ * @param abandoned the agent has moved to another address, where it finds a different node or none
  */
 public record NodeSight(
         Node node,
@@ -47,7 +50,7 @@ public record NodeSight(
         KillReason killed,
         boolean usurped,
         boolean abandoned) {
-    /** A link that breaks is there again within a second, unless something is wrong. */
+    /** A broken replication link normally reconnects within a second. */
     private static final long CUT_OFF_AFTER_MILLIS = 3000;
 
     public NodeSight {
@@ -60,7 +63,7 @@ public record NodeSight(
         Objects.requireNonNull(killed);
     }
 
-    /** A node of whose data nothing is known but what its reports say. */
+    /** Creates a snapshot without information about the node's data or condition. */
     public NodeSight(
             Node node,
             Optional<AgentReport> report,
@@ -88,17 +91,20 @@ public record NodeSight(
         return node.id();
     }
 
-    /** What the node last said of itself, through a living agent or a silent one. */
+    /** Returns the state that the node last reported, even if its agent has stopped sending heartbeats since. */
     public Optional<NodeView> view() {
         return report.isPresent() && isAbout(report.get(), node) ? report.get().view() : Optional.empty();
     }
 
-    /** A living agent says that the node answers and is of use. */
+    /** Returns whether a live agent reports that the node responds and is usable. */
     public boolean isUp() {
         return isIn(ProcessState.UP) && report.orElseThrow().problem() == NodeProblem.NONE && !isSupplanted();
     }
 
-    /** A living agent says that the node answers, but not in a way that is of use; a wrong password, for example. */
+    /**
+     * Returns whether a live agent reports that the node responds but is unusable, for example because of a wrong
+     * password.
+     */
     public boolean isUnusable() {
         return agentAlive
                 && !isGone()
@@ -109,34 +115,42 @@ public record NodeSight(
         return report.view().isPresent() && report.view().get().id().equals(node.id());
     }
 
-    /** A living agent says that no process listens at the node's address, or one that is another node. */
+    /**
+     * Returns whether a live agent reports that the process is down, or that a different node answers at its address.
+     */
     public boolean isGone() {
         return isIn(ProcessState.GONE) || isSupplanted();
     }
 
-    /** Its agent says that it is gone, or nobody hears the agent nor reaches the node. */
+    /**
+     * Returns whether the agent reports the node as down, or the agent is lost and the leader cannot reach the node.
+     */
     public boolean isDead() {
         return isGone() || (agentLost && reachable.filter(reached -> !reached).isPresent());
     }
 
-    /** A new leader has not heard its agent yet, and still waits for it. */
+    /** Returns whether a new leader is still waiting for the first heartbeat of the node's agent. */
     public boolean isUnheard() {
         return !agentAlive && !agentLost;
     }
 
-    /** Its process runs, for all that is known, and nobody can ask what it holds. One that loads seems busy or hung now and then. */
+    /**
+     * Returns whether the process may be running, but cannot be queried for its data. A node that is loading sometimes
+     * appears busy or hung.
+     */
     public boolean runsUnasked() {
         return !isUp() && !isDead();
     }
 
-    /** It is gone because its agent has killed it, and said so. */
+    /** Returns whether the node is down because its agent has killed it. */
     public boolean isKilled() {
         return isGone() && killed != KillReason.NONE;
     }
 
     /**
-     * A living agent says that another node answers at this node's address, as after the loss of its nodes.conf: only one
-     * process listens there, so this node is gone for good. At another address this node may still run.
+     * Returns whether a live agent reports a different node at this node's address, for example after the loss of
+     * nodes.conf. Only one process can listen there, so this node is permanently lost. If the agent has another
+     * address, this node may still be running.
      */
     public boolean isSupplanted() {
         return isIn(ProcessState.UP)
@@ -145,7 +159,7 @@ public record NodeSight(
                 && report.get().identity().isAtAddressOf(node);
     }
 
-    /** A living agent says that the process is in one of these states. */
+    /** Returns whether a live agent reports the process in one of these states. */
     public boolean isIn(ProcessState... states) {
         if (agentAlive && report.isPresent()) {
             for (ProcessState state : states) {
@@ -157,53 +171,56 @@ public record NodeSight(
         return false;
     }
 
-    /** The process that was last seen; empty when none was. */
+    /** Returns the run ID of the last known process, or an empty string if there is none. */
     public String runId() {
         return view().map(NodeView::runId).orElse("");
     }
 
-    /** Its agent, which lives, may kill the node's process. */
+    /** Returns whether the agent is alive and can kill the server process. */
     public boolean canBeKilled() {
         return agentAlive && report.filter(r -> r.guarding().canKill()).isPresent();
     }
 
-    /** Its agent was guarding it when it was last heard, if it was: it refuses writes when it has had no lease for long enough. */
+    /**
+     * Returns whether the node is expected to be fenced when its lease expires. That requires an agent that has not moved
+     * away, and that either enforced the lease in its last heartbeat or has not sent a heartbeat yet.
+     */
     public boolean isGuarded() {
         return !abandoned && report.filter(r -> !r.guarding().guards()).isEmpty();
     }
 
-    /** A replica that has received nothing for so long that something must be wrong. */
+    /** Returns whether this replica has received no replication data for longer than a normal reconnect takes. */
     public boolean isCutOff() {
         return cutOffMillis >= CUT_OFF_AFTER_MILLIS;
     }
 
-    /** The node is up and has a role. */
+    /** Returns whether the node is up and reports that role. */
     public boolean isUpAs(NodeRole role) {
         return isUp() && view().isPresent() && view().get().role() == role;
     }
 
-    /** It is up, and yet would refuse writes, or clients. */
+    /** Returns the reason why the node would reject writes or clients although it is up. */
     public Optional<WriteObstacle> obstacle() {
         return isUp() ? condition.flatMap(NodeCondition::obstacle) : Optional.empty();
     }
 
-    /** Replication offset as last reported, -1 when unknown. */
+    /** Returns the last reported replication offset, or -1 if unknown. */
     public long offset() {
         return view().map(NodeView::offset).orElse(-1L);
     }
 
-    /** Last reported: the node follows that primary and its link is up. */
+    /** Returns whether the node, as last reported, replicates from that primary and its link is up. */
     public boolean follows(NodeId primary) {
         return view().map(v -> v.primary().filter(primary::equals).isPresent() && v.linkUp())
                 .orElse(false);
     }
 
-    /** {@code 127.0.0.1:7000 (a1)}. */
+    /** Returns the name used in messages, such as {@code 127.0.0.1:7000 (a1)}. */
     public String name() {
         return node.label();
     }
 
-    /** The product and version of the server; empty if its agent has not reported them. */
+    /** Returns the product and version of the server; empty if its agent has not reported them. */
     public Optional<ServerRelease> release() {
         return condition.flatMap(NodeCondition::release);
     }
@@ -212,7 +229,10 @@ public record NodeSight(
         return condition.map(NodeCondition::bootGuard).orElse(BootGuard.UNKNOWN);
     }
 
-    /** The process runs, but a script or a slow command keeps it from answering, or it is stopped. */
+    /**
+     * Returns whether the process exists but does not respond, because it runs a script or a slow command, or is
+     * stopped.
+     */
     public boolean isBlocked() {
         return isIn(ProcessState.BUSY, ProcessState.SILENT, ProcessState.HUNG);
     }

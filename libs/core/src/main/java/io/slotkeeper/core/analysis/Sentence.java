@@ -11,27 +11,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What the rows of the analysis table say to people. */
+/** Builds the message of each row in the analysis table, as the operator reads it in the status and the history. */
 final class Sentence {
     private Sentence() {}
 
     static String shardLost(ShardView view) {
         String id = view.shard().id();
         String gone = view.replicas().isEmpty()
-                ? "The only node of the shard is gone"
-                : "All " + (1 + view.replicas().size()) + " nodes of the shard are gone";
+                ? "The only node of the shard is down"
+                : "All " + (1 + view.replicas().size()) + " nodes of the shard are down";
         if (view.shard().slots().isEmpty()) {
-            return gone + ", and it has no slots: `slotkeeper remove-shard " + id + "` takes it out.";
+            return gone + ". The shard has no slots; remove it with `slotkeeper remove-shard " + id + "`.";
         }
         String others =
-                view.anyNode(NodeSight::isSupplanted) ? " Other nodes, without its data, are at their addresses." : "";
-        return gone + "; it waits for one to come back." + others + " " + LastResort.of(view);
+                view.anyNode(NodeSight::isSupplanted) ? " Different nodes, which do not have its data, now answer at their addresses." : "";
+        return gone + ". The shard is unavailable until a node comes back." + others + " " + LastResort.of(view);
     }
 
     static String primaryCrashed(ShardView view) {
-        return "Primary " + view.primary().name() + " is gone: "
+        return "Primary " + view.primary().name() + " is down: "
                 + (view.primary().isSupplanted()
-                        ? "another node answers at its address."
+                        ? "a different node answers at its address."
                         : "its process has exited or is shutting down.");
     }
 
@@ -42,45 +42,38 @@ final class Sentence {
 
     static String restartedEmpty(ShardView view) {
         return "Primary " + view.primary().name()
-                + " came back without data that a replica still holds, or cannot show that it has all.";
+                + " has restarted and lacks, or may lack, data that a replica still holds.";
     }
 
-    /** With the two ways out. */
+    /** Names both commands with which the operator can choose the data to keep. */
     static String copyWithheld(ShardView view) {
         String shard = view.shard().id();
         String replicas = names(view, replica -> Evidence.isUndecided(view.primary(), replica));
-        return "Primary " + view.primary().name() + " may lack writes that " + replicas
-                + " holds, and may hold others that are not there, so neither copies the other. To keep what "
-                + replicas
-                + " holds: `slotkeeper failover "
-                + shard + "`; to keep what the primary holds: `slotkeeper failover " + shard + " --to "
-                + view.primary().node().agent() + "`.";
+        return "Primary " + view.primary().name() + " and " + replicas + " may each hold writes that the other lacks, so full syncs are blocked. To keep the data of " + replicas + ", run `slotkeeper failover " + shard + "`. To keep the primary's data, run `slotkeeper failover " + shard + " --to " + view.primary().node().agent() + "`.";
     }
 
     static String copyPostponed(ShardView view) {
-        return "Primary " + view.primary().name() + " has restarted and feeds no replica yet: "
-                + names(view, replica -> !replica.isUp())
-                + " may hold what it lacks. Let it load, bring it and its agent back, or stop it and take it out with `slotkeeper remove-replica`.";
+        return "Primary " + view.primary().name() + " has restarted, and full syncs to its replicas are blocked because " + names(view, replica -> !replica.isUp()) + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent." + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
     }
 
-    /** What is known of the cause, and else what it mostly is. */
+    /** Names the cause if it is known, and otherwise the most common causes. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()
                 .filter(NodeSight::isCutOff)
-                .map(replica -> "Replica " + replica.name() + " has received nothing for "
-                        + replica.cutOffMillis() / 1000 + " s, and lacks what was written since: "
+                .map(replica -> "Replica " + replica.name() + " has received no replication data for " + replica.cutOffMillis() / 1000 + " s and lacks all writes since then: "
                         + olderVersion(view, replica)
                                 .or(() -> replica.data()
                                         .map(DataReport::linkTrouble)
                                         .filter(trouble -> !trouble.isEmpty()))
                                 .orElse("its link to " + view.primary().name()
-                                        + " is down; its log says why, mostly masterauth, a certificate, or"
-                                        + " client-output-buffer-limit of the primary")
+                                        + " is down. Check the replica's log; the usual causes are masterauth, a certificate, or" + " the primary's client-output-buffer-limit")
                         + ".")
                 .collect(Collectors.joining(" "));
     }
 
-    /** Only for a replica that needs a full sync: the replication stream works across versions. */
+    /**
+     * Blames the version only if the replica needs a full sync, because the replication stream works across versions.
+     */
     private static Optional<String> olderVersion(ShardView view, NodeSight replica) {
         boolean needsFullSync = replica.view().filter(NodeView::synced).isEmpty();
         return needsFullSync && VersionSkew.olderThan(view, view.primary()).contains(replica)
@@ -92,7 +85,7 @@ final class Sentence {
 
     static String primaryLoading(ShardView view) {
         return "Primary " + view.primary().name()
-                + " has restarted and is loading its data set, which a replica has ready.";
+                + " has restarted and is still loading its data set; a replica already has the data in memory.";
     }
 
     static String primaryHung(ShardView view) {
@@ -101,39 +94,32 @@ final class Sentence {
 
     static String primaryBusy(ShardView view) {
         return "Primary " + view.primary().name()
-                + " does not answer but seems to be at work; it is waited for until busy-after. `slotkeeper failover "
-                + view.shard().id() + "` does not wait.";
+                + " does not answer, but appears to be busy. Slotkeeper waits until the agent's --busy-after timeout expires. To fail over now, run `slotkeeper failover " + view.shard().id() + "`.";
     }
 
     static String primaryPartitioned(ShardView view) {
-        return "Agent " + view.primary().node().agent() + " is silent, and its node "
-                + view.primary().node().address()
-                + " answers a replica's agent but not the leader. `slotkeeper failover "
-                + view.shard().id() + "` replaces it.";
+        return "Agent " + view.primary().node().agent() + " has stopped sending heartbeats, and the leader cannot reach primary " + view.primary().node().address() + ", although a replica's agent can. To replace the primary, run `slotkeeper failover " + view.shard().id() + "`.";
     }
 
     static String splitClaim(ShardView view) {
-        return names(view, replica -> Evidence.claims(view, replica)) + " claims slots whose primary is "
+        return names(view, replica -> Evidence.claims(view, replica)) + " claims slots that belong to primary "
                 + view.primary().name() + ".";
     }
 
     static String primaryUnreachable(ShardView view) {
-        return "Agent " + view.primary().node().agent() + " is silent, and its node "
-                + view.primary().node().address() + " answers neither the leader nor its replicas"
-                + (view.primary().usurped() ? ": another server has its address." : ".");
+        return "Agent " + view.primary().node().agent() + " has stopped sending heartbeats, and neither the leader nor the replicas can reach primary " + view.primary().node().address() + (view.primary().usurped() ? ": a different server answers at that address." : ".");
     }
 
     static String refusesWrites(ShardView view) {
         WriteObstacle obstacle = view.primary().obstacle().orElseThrow();
-        return "Primary " + view.primary().name() + " refuses its clients: " + obstacle.text() + ". To mend that, "
+        return "Primary " + view.primary().name() + " cannot serve clients: " + obstacle.text() + ". To fix this, "
                 + obstacle.remedy() + ".";
     }
 
     static String replicaRefusesWrites(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> replica.obstacle().isPresent())
-                .map(replica -> "Replica " + replica.name() + " could not take over well: "
-                        + replica.obstacle().get().text() + "; "
+                .map(replica -> "Replica " + replica.name() + " could not serve clients if it were promoted: " + replica.obstacle().get().text() + ". To fix this, "
                         + replica.obstacle().get().remedy() + ".")
                 .collect(Collectors.joining(" "));
     }
@@ -142,27 +128,23 @@ final class Sentence {
         Predicate<NodeSight> silent = node -> node.agentLost() && !node.abandoned();
         List<String> causes = new ArrayList<>();
         if (view.anyNode(silent)) {
-            causes.add("No reports from " + agents(view, silent)
-                    + "; nobody guards the node beside it. Start the agent again.");
+            causes.add("No heartbeats from " + agents(view, silent) + ". A node without a running agent cannot be fenced or repaired; restart the agent.");
         }
         view.nodes()
                 .filter(NodeSight::abandoned)
                 .forEach(
                         node -> causes.add(
-                                "The agent of " + node.name()
-                                        + " is beside it no more; nobody guards it. Start it where its agent is, and stop it if it runs elsewhere."));
+                                "The agent of " + node.name() + " has moved to a different address, so the node cannot be fenced or repaired. Start the node where its agent runs, and stop it if it still runs elsewhere."));
         return String.join(" ", causes)
                 + view.replicas().stream()
                         .filter(replica ->
                                 replica.agentLost() && !replica.reachable().orElse(false))
-                        .map(replica -> " If its host is gone for good, `slotkeeper forget "
-                                + replica.node().agent() + "` takes the replica out.")
+                        .map(replica -> " If the host is permanently lost, remove the replica with `slotkeeper forget " + replica.node().agent() + "`.")
                         .collect(Collectors.joining());
     }
 
     static String wrongPrimary(ShardView view) {
-        return names(view, replica -> Evidence.isWrong(view, replica)) + " should follow "
-                + view.primary().name() + " and does not."
+        return names(view, replica -> Evidence.isWrong(view, replica)) + " should replicate from " + view.primary().name() + " but does not."
                 + view.replicas().stream()
                         .filter(replica -> Evidence.clingsToKeys(view, replica))
                         .map(replica -> clingsToKeys(view, replica))
@@ -174,18 +156,16 @@ final class Sentence {
         String holds = Evidence.holdsFarMore(view, former)
                 ? " holds far more keys than the primary"
                 : " may hold writes that the primary lacks";
-        return " " + agent + holds + ", and would delete them: `slotkeeper failover "
-                + view.shard().id() + " --to " + view.primary().node().agent()
-                + "` lets it; `slotkeeper remove-replica " + agent + "` takes it out with its keys.";
+        return " " + agent + holds + ", and would lose that data by becoming a replica. To accept the loss, run `slotkeeper failover " + view.shard().id() + " --to " + view.primary().node().agent() + "`. Otherwise run `slotkeeper remove-replica " + agent + "` to remove the node with its keys intact.";
     }
 
     static String openSlot(ShardView view) {
-        return "Slots " + view.orphans() + " are open on a node of the shard, and no operation moves them.";
+        return "Slots " + view.orphans() + " are in the IMPORTING or MIGRATING state on a node of the shard, but no operation is migrating them.";
     }
 
     static String foreignChange(ShardView view) {
         return view.primary().name() + " and the slot map disagree about slots " + view.foreignSlots()
-                + ": somebody moved them by other means than Slotkeeper.";
+                + ", which were moved outside Slotkeeper.";
     }
 
     static String nodeUnusable(ShardView view) {
@@ -199,7 +179,7 @@ final class Sentence {
     private static String keepKeys(ShardView view, NodeSight node) {
         boolean stray =
                 node.report().orElseThrow().problem() == NodeProblem.DATA_WITHOUT_SLOTS && !node.equals(view.primary());
-        return stray ? " `slotkeeper remove-replica " + node.node().agent() + "` takes it out with its keys." : "";
+        return stray ? " Run `slotkeeper remove-replica " + node.node().agent() + "` to remove the node with its keys intact." : "";
     }
 
     static String replicaDown(ShardView view) {
@@ -216,37 +196,34 @@ final class Sentence {
             return "Replica " + replica.name()
                     + " is running but does not answer. If a script blocks it, run SCRIPT KILL or FUNCTION KILL there."
                     + (view.primary().isUp() && !view.isPrimaryUnverified()
-                            ? " Otherwise restart it, or take it out with " + remove + "."
+                            ? " Otherwise restart it, or remove it with " + remove + "."
                             : " Do not restart it: it may hold the only copy of the data.");
         }
         if (!replica.isSupplanted()) {
-            return "Replica " + replica.name() + " does not answer. Start it again, or take it out with " + remove
+            return "Replica " + replica.name() + " is down. Restart it, or remove it with " + remove
                     + ".";
         }
         boolean used = replica.report()
                 .flatMap(AgentReport::view)
                 .filter(there -> view.anyNode(node -> node.id().equals(there.id())))
                 .isPresent();
-        return "Replica " + replica.name() + " is gone: another node is at its address. "
+        return "Replica " + replica.name() + " is down, and a different node answers at its address. "
                 + (used
                         ? ""
-                        : "`slotkeeper add-replica " + view.shard().id() + " --nodes " + agent
-                                + "` makes that one a replica; ")
-                + remove + " takes the lost one out.";
+                        : "Add the new node as a replica with `slotkeeper add-replica " + view.shard().id() + " --nodes " + agent + "`. ") + "Remove the lost replica with " + remove + ".";
     }
 
     static String awaitsFirstCopy(ShardView view) {
-        return "No replica of the shard has been in sync since it started; the loss of "
-                + view.primary().name() + " would stop it.";
+        return "No replica of the shard has finished its initial sync, so the shard becomes unavailable if " + view.primary().name() + " fails.";
     }
 
     static String withoutReplica(ShardView view) {
         if (view.primary().isGone() || Evidence.isCutOff(view)) {
             return "No replica of the shard is up either.";
         }
-        return "No replica of the shard is up; the loss of " + view.primary().name() + " would stop it."
+        return "No replica of the shard is up, so the shard becomes unavailable if " + view.primary().name() + " fails."
                 + (view.replicas().isEmpty()
-                        ? " `slotkeeper add-replica " + view.shard().id() + "` gives it one."
+                        ? " Add a replica with `slotkeeper add-replica " + view.shard().id() + "`."
                         : "");
     }
 

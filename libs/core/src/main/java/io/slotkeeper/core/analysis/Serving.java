@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.Optional;
 
-/** What a client would meet that writes to a shard now. Pure. */
+/** Determines whether a client could currently write to a shard. Pure. */
 public final class Serving {
     private static final String TAKE_OVER_BY_HAND =
             " Slotkeeper does not manage this cluster. To keep the replica's data, run"
@@ -17,10 +17,10 @@ public final class Serving {
     private Serving() {}
 
     /**
-     * Why a client could not read and write the shard's data; empty if it could.
+     * Returns the reason why a client could not read and write the shard's data, or empty if it could.
      *
-     * @param managed Slotkeeper manages the nodes; otherwise it neither verifies data nor lifts fences
-     * @param continuity of the primary; it counts only while the primary's agent is lost
+     * @param managed whether Slotkeeper manages the nodes. If not, it neither verifies data nor lifts fences
+     * @param continuity whether the primary has restarted; used only while the primary's agent is lost
      */
     public static Optional<String> refusal(ShardView view, boolean managed, Continuity continuity) {
         if (view.shard().slots().isEmpty()) {
@@ -55,7 +55,10 @@ public final class Serving {
                 : Optional.empty();
     }
 
-    /** A replica that is still connected shows that the data is current, unless the process is known to be new: that one may be fenced. */
+    /**
+     * A replica that is still connected shows that the primary's data is current. That does not apply if the process is
+     * known to be new, because a new process may be fenced.
+     */
     private static boolean mayHaveRestarted(ShardView view, Continuity continuity) {
         boolean wasGone = view.primary()
                 .report()
@@ -83,10 +86,10 @@ public final class Serving {
             return noHeartbeat(primary);
         }
         if (primary.isGone()) {
-            return Optional.of("Primary " + primary.name() + " is gone.");
+            return Optional.of("Primary " + primary.name() + " is down.");
         }
         if (primary.isIn(ProcessState.LOADING)) {
-            return Optional.of("Primary " + primary.name() + " is loading its data set; wait until it has.");
+            return Optional.of("Primary " + primary.name() + " is loading its data set; wait until loading has finished.");
         }
         return primary.isIn(ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG)
                 ? Optional.of("Primary " + primary.name() + " does not answer.")
@@ -96,7 +99,7 @@ public final class Serving {
     private static Optional<String> refusal(ShardView view, NodeView said, boolean managed) {
         String primary = "Primary " + view.primary().name();
         if (said.role() != NodeRole.PRIMARY) {
-            return Optional.of(primary + " is a replica at the moment.");
+            return Optional.of(primary + " currently reports itself as a replica.");
         }
         if (view.primary().obstacle().isPresent()) {
             return Optional.of(Sentence.refusesWrites(view));
@@ -109,14 +112,14 @@ public final class Serving {
                     primary + " has restarted, and a replica may hold data that it lacks." + TAKE_OVER_BY_HAND);
         }
         if (!said.clusterOk()) {
-            return Optional.of(primary + " refuses its clients until it sees most of the others.");
+            return Optional.of(primary + " rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         }
         if (said.fenced()) {
-            return Optional.of(primary + " is fenced: it refuses writes until " + endOfFence(said, managed) + ".");
+            return Optional.of(primary + " is fenced: it rejects writes until " + endOfFence(said, managed) + ".");
         }
         int required = said.redundancy().required();
         if (required == FenceValue.CUT_OVER) {
-            return Optional.of(primary + " refuses writes because an import has cut over to another cluster.");
+            return Optional.of(primary + " rejects writes because an import has cut over to another cluster.");
         }
         long linked = view.replicas().stream()
                 .filter(replica ->
@@ -124,8 +127,7 @@ public final class Serving {
                 .count();
         return required > Math.max(linked, said.redundancy().inTime())
                 ? Optional.of(
-                        primary + " refuses writes: each needs " + required + " replicas (min-replicas-to-write), and "
-                                + linked + " are in sync. Start those that are missing.")
+                        primary + " rejects writes: min-replicas-to-write is " + required + ", but only " + linked + " replicas are in sync. Start the missing replicas.")
                 : Optional.empty();
     }
 
@@ -138,7 +140,10 @@ public final class Serving {
         return said.isUnproven() ? "its data is verified" : "it has a lease";
     }
 
-    /** A replica that receives the primary's stream holds nothing that the primary lacks. */
+    /**
+     * Returns whether a replica receives the primary's replication stream, and therefore has no data that the primary
+     * lacks.
+     */
     private static boolean isInSync(ShardView view, NodeSight replica) {
         return replica.isUp() && replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
     }

@@ -4,13 +4,13 @@ import io.slotkeeper.core.map.ShardState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the analysis table against a shard. Stateless. */
+/** Evaluates the analysis table for a shard. Stateless. */
 public final class ShardAnalyzer {
     private static final AnalysisCode[] TABLE = AnalysisCode.values();
 
     private ShardAnalyzer() {}
 
-    /** All rows that hold, most urgent first. A shard that is still forming has no findings. */
+    /** Returns all matching rows, most urgent first. A shard that is still forming has no findings. */
     public static List<Finding> analyze(ShardView view) {
         if (view.shard().state() == ShardState.FORMING) {
             return List.of();
@@ -27,8 +27,9 @@ public final class ShardAnalyzer {
     }
 
     /**
-     * The same for the status, by which people and scripts decide whether a primary may be stopped: a replica that is up counts once it has
-     * been in sync. That takes a moment after every change of primary, so it is no entry for the history.
+     * Returns the findings for the status, from which operators and scripts decide whether a primary can be stopped.
+     * Here a replica that is up counts only after its first sync. That sync takes a moment after every change of
+     * primary, so this stricter finding is not recorded in the history.
      */
     public static List<Finding> forStatus(ShardView view) {
         List<Finding> findings = new ArrayList<>(analyze(view));

@@ -13,14 +13,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * All that the leader knows of one shard at one moment. Immutable: the analysis table reads nothing else.
+ * An immutable snapshot of everything that the leader knows about one shard. It is the only input of the analysis
+ * table.
  *
- * @param shard as in the slot map
- * @param primary its primary
- * @param replicas its replicas, in node id order
- * @param moving slots that operations are moving, from or to any shard
- * @param untaken slots of a lost shard that this one was given, and that its primary may not have taken yet
- * @param alone there is no other shard
+ * @param shard the shard, as in the slot map
+ * @param primary the primary
+ * @param replicas the replicas, sorted by node id
+ * @param moving the slots that operations are migrating, between any shards
+ * @param untaken the slots that this shard received from a lost shard, and that its primary may not have claimed yet
+ * @param alone this is the only shard of the cluster
  */
 public record ShardView(
         Shard shard, NodeSight primary, List<NodeSight> replicas, SlotSet moving, SlotSet untaken, boolean alone) {
@@ -32,7 +33,7 @@ public record ShardView(
         return Stream.concat(Stream.of(primary), replicas.stream());
     }
 
-    /** Whether something holds for any replica. A plain loop: the analysis asks it for every report of every node. */
+    /** Returns whether any replica matches. This is a plain loop because the analysis runs for every heartbeat. */
     public boolean anyReplica(Predicate<NodeSight> what) {
         for (NodeSight replica : replicas) {
             if (what.test(replica)) {
@@ -42,7 +43,7 @@ public record ShardView(
         return false;
     }
 
-    /** Whether something holds for any node. */
+    /** Returns whether the primary or any replica matches. */
     public boolean anyNode(Predicate<NodeSight> what) {
         return what.test(primary) || anyReplica(what);
     }
@@ -52,8 +53,8 @@ public record ShardView(
     }
 
     /**
-     * Whether the primary of the map, as last reported, runs on data from its own disk that has not been compared with the replicas yet. It may have
-     * become a replica since.
+     * Returns whether the primary of the slot map, as last reported, runs on data from its own disk that has not been
+     * compared with the replicas yet. The node may have become a replica since.
      */
     public boolean isPrimaryUnverified() {
         return primary.view()
@@ -61,7 +62,10 @@ public record ShardView(
                 .isPresent();
     }
 
-    /** Slots that a node of the shard has marked as on their way, although no operation moves them. */
+    /**
+     * Returns the slots that a node of the shard has in the IMPORTING or MIGRATING state, although no operation is
+     * migrating them.
+     */
     public SlotSet orphans() {
         return anyNode(ShardView::hasOpenSlots) ? open().minus(moving) : SlotSet.empty();
     }
@@ -78,7 +82,10 @@ public record ShardView(
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
-    /** Slots that the shard owns in the map but not on its primary, or the other way round, and that nothing explains. */
+    /**
+     * Returns the slots on which the slot map and the primary disagree, unless a migration or a reassignment explains
+     * the difference.
+     */
     public SlotSet foreignSlots() {
         if (shard.state() != ShardState.ACTIVE || !primary.isUpAs(NodeRole.PRIMARY)) {
             return SlotSet.empty();
@@ -93,14 +100,14 @@ public record ShardView(
         return reported.minus(shard.slots()).union(shard.slots().minus(reported));
     }
 
-    /** Largest number of bytes that a replica which is up is behind its primary; -1 when unknown. */
+    /** Returns the largest replication lag of any replica, in bytes; -1 if unknown. */
     public long maxLagBytes() {
         return replicas.stream().mapToLong(this::lagBytes).max().orElse(-1);
     }
 
     /**
-     * Bytes that a replica is behind the primary's last reported offset, 0 or more; -1 when unknown, or when the two hold
-     * different histories, whose offsets cannot be compared.
+     * Returns a replica's lag behind the primary's last reported offset, in bytes. Returns -1 if the lag is unknown, or
+     * if the replication ids differ so that the offsets are not comparable.
      */
     public long lagBytes(NodeSight replica) {
         Optional<NodeView> mine = primary.view();

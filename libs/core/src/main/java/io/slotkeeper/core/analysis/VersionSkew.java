@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 public final class VersionSkew {
     private VersionSkew() {}
 
-    /** The other nodes of the shard whose server is too old to sync from this node. */
+    /** Returns the other nodes of the shard whose server is too old to sync from this node. */
     public static List<NodeSight> olderThan(ShardView view, NodeSight node) {
         return view.nodes().filter(other -> isTooNew(node, other)).toList();
     }
@@ -18,7 +18,10 @@ public final class VersionSkew {
                 .isPresent();
     }
 
-    /** What the operator should know if this node is, or becomes, the primary. Begins with a space; empty if there is no risk. */
+    /**
+     * Returns a warning for the case that this node is, or becomes, the primary. The text starts with a space, and is
+     * empty if there is no risk.
+     */
     public static String warning(ShardView view, NodeSight primary) {
         List<NodeSight> older = olderThan(view, primary);
         if (older.isEmpty()) {

@@ -2,16 +2,16 @@ package io.slotkeeper.core.operation;
 
 import java.util.Locale;
 
-/** What is done about slots that hold a big key, whose move blocks both nodes for long. */
+/** How to handle slots that hold a big key, whose migration blocks both nodes for a long time. */
 public enum BigKeyPolicy {
-    /** Such slots move after all others. */
+    /** Migrates these slots after all others. */
     LAST,
-    /** Such slots stay where they are. */
+    /** Leaves these slots on their current shard. */
     SKIP,
-    /** The operation stops when it meets the first one. */
+    /** Aborts the operation at the first such slot. */
     ABORT;
 
-    /** The name in the interfaces: {@code last}. */
+    /** Returns the name used in the APIs, such as {@code last}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

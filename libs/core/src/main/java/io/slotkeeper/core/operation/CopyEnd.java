@@ -3,16 +3,18 @@ package io.slotkeeper.core.operation;
 import io.slotkeeper.core.protocol.HistoryPoint;
 
 /**
- * When the target of a switched window had all keys. Until the source's copies are deleted, that tells a key which the target has lost from
- * one which a client has deleted there.
+ * The target's replication position at the moment when it had all keys of a batch that was then cut over. Until the
+ * source's leftover keys are deleted, this position distinguishes a key that the target has lost from a key that a
+ * client has deleted there.
  *
- * @param operation whose window it is
- * @param window number of the window
- * @param epoch of the target's shard at the handover
- * @param place in the newest history of the target that is known to hold it; {@link HistoryPoint#NOWHERE} once keys are lost
+ * @param operation the id of the operation
+ * @param window the batch number
+ * @param epoch the epoch of the target shard at the handover
+ * @param place the position under the target's newest replication id that is known to contain it;
+ *     {@link HistoryPoint#NOWHERE} once keys have been lost
  */
 public record CopyEnd(long operation, int window, long epoch, HistoryPoint place) {
-    /** The same moment by another place. A loss is final. */
+    /** Returns a copy with another position for the same moment. A recorded loss is final, and is never replaced. */
     public CopyEnd at(HistoryPoint next) {
         return place.equals(HistoryPoint.NOWHERE) ? this : new CopyEnd(operation, window, epoch, next);
     }

@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a move of slots has done, is doing and has yet to do. Enough for another leader to go on.
+ * The completed, current and pending work of a slot migration. A new leader can resume the migration from this journal
+ * alone.
  *
- * @param waiting slots that no window has been opened for
- * @param windows the windows that are not closed, in the order of their numbers
- * @param nextWindow number of the next window
- * @param progress what is finished
+ * @param waiting the pending slots, for which no batch has been opened
+ * @param windows the batches that are not closed, sorted by number
+ * @param nextWindow the number of the next batch
+ * @param progress the completed work
  */
 public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int nextWindow, Progress progress) {
     public MoveJournal {
@@ -27,7 +28,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         Objects.requireNonNull(progress);
     }
 
-    /** The journal at the start: every slot goes from its present owner to the shard that the plan gives it to. */
+    /** Returns the initial journal, in which every slot is pending from its current owner to the target in the plan. */
     public static MoveJournal of(OperationPlan plan, SlotMap map) {
         List<SlotMove> waiting = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
@@ -41,12 +42,15 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         return new MoveJournal(waiting, List.of(), 1, Progress.NONE);
     }
 
-    /** What is left to do by another plan; only while no window is open. */
+    /** Replaces the pending work with that of a new plan. No batch may be open. */
     public MoveJournal renewed(OperationPlan plan, SlotMap map) {
         return new MoveJournal(of(plan, map).waiting, windows, nextWindow, progress);
     }
 
-    /** Whether what waits can still move: its slots are where they were, and the shards are there that they go to. */
+    /**
+     * Returns whether the pending work is still valid: the sources still own the slots, and the targets exist and are
+     * not lost.
+     */
     public boolean isUpToDate(SlotMap map) {
         return waiting.stream()
                 .allMatch(move -> map.shard(move.to())
@@ -57,7 +61,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
                                 .isPresent());
     }
 
-    /** Nothing is open and nothing waits. */
+    /** Returns whether no batch is open and no slot is pending. */
     public boolean isFinished() {
         return waiting.isEmpty() && windows.isEmpty();
     }
@@ -71,9 +75,9 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
     }
 
     /**
-     * Opens windows.
+     * Opens one batch for each migration.
      *
-     * @throws IllegalArgumentException if a slot does not wait for this move
+     * @throws IllegalArgumentException if a slot is not pending for that source and target
      */
     public MoveJournal open(List<SlotMove> moves) {
         List<SlotMove> left = new ArrayList<>(waiting);
@@ -86,7 +90,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         return new MoveJournal(left, open, number, progress);
     }
 
-    /** Takes slots out of what waits; they stay where they are. */
+    /** Removes slots from the pending work, so that they stay on their current shard. */
     public MoveJournal skip(SlotMove move) {
         return new MoveJournal(
                 without(waiting, move),
@@ -95,7 +99,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
                 progress.plusSkipped(move.slots().size()));
     }
 
-    /** Forgets all that waits. */
+    /** Drops all pending work. */
     public MoveJournal withoutWaiting() {
         return new MoveJournal(List.of(), windows, nextWindow, progress);
     }
@@ -118,8 +122,8 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
     }
 
     /**
-     * The keys of a window are copied: the target holds nothing else of its slots. If they were already, or if the nodes were to move
-     * them, the window becomes another one.
+     * Starts the copy phase of a batch; the target holds no other keys of its slots. A batch that was already being
+     * copied, or was migrating atomically, restarts under a new number.
      */
     public MoveJournal copy(int number) {
         MoveWindow window = window(number).orElseThrow();
@@ -132,20 +136,20 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         return new MoveJournal(waiting, others, nextWindow + 1, progress);
     }
 
-    /** The nodes move a window's slots by themselves. */
+    /** Lets the servers move a batch themselves, by atomic slot migration. */
     public MoveJournal entrust(int number) {
         return replace(number, w -> w.withState(MoveWindow.State.ATOMIC));
     }
 
-    /** Puts a window that was to be taken back on its way again: keys had come to the target already. */
+    /** Cancels the rollback of a batch, because some keys have already reached the target. */
     public MoveJournal goOn(int number) {
         return replace(number, w -> w.withState(MoveWindow.State.OPEN));
     }
 
     /**
-     * Closes windows.
+     * Closes batches.
      *
-     * @param again whether slots that were taken back wait anew; else they stay where they are
+     * @param again whether slots that were rolled back become pending again; otherwise they stay on the source
      */
     public MoveJournal close(Collection<Integer> numbers, boolean again) {
         List<SlotMove> left = new ArrayList<>(waiting);
@@ -161,7 +165,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
                 progress);
     }
 
-    /** There is one move for every pair of shards. */
+    /** Adds a migration to the list, which has at most one entry for each pair of shards. */
     private static void addTo(List<SlotMove> moves, SlotMove more) {
         for (int i = 0; i < moves.size(); i++) {
             SlotMove move = moves.get(i);
@@ -202,7 +206,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         }
         if (!found) {
             throw new IllegalArgumentException(
-                    "slots " + taken.slots() + " do not wait to move from " + taken.from() + " to " + taken.to());
+                    "slots " + taken.slots() + " are not waiting to move from " + taken.from() + " to " + taken.to());
         }
         return left;
     }

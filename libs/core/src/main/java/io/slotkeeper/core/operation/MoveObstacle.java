@@ -1,10 +1,10 @@
 package io.slotkeeper.core.operation;
 
 /**
- * A known reason why a move would stop.
+ * A known problem that would stop a slot migration.
  *
  * @param code the reason code that the operation would get
- * @param shard where the cause is
- * @param text the cause
+ * @param shard the shard that has the problem
+ * @param text a description of the problem
  */
 public record MoveObstacle(String code, String shard, String text) {}

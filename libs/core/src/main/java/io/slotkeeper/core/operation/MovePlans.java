@@ -16,14 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Plans of the operations that move slots. Pure functions; they refuse with {@link io.slotkeeper.core.plan.PlanRefusedException}. */
+/**
+ * Plans the operations that migrate slots. All methods are pure, and throw
+ * {@link io.slotkeeper.core.plan.PlanRefusedException} if no plan is possible.
+ */
 public final class MovePlans {
     private MovePlans() {}
 
     /**
-     * What a plan has come to, now that slots or shards have changed.
+     * Plans an operation again after slots or shards have changed.
      *
-     * @throws io.slotkeeper.core.plan.PlanRefusedException if there is no such plan any more
+     * @throws io.slotkeeper.core.plan.PlanRefusedException if the operation is no longer possible
      */
     public static OperationPlan renewed(SlotMap map, OperationPlan plan) {
         return switch (plan.kind()) {
@@ -35,14 +38,14 @@ public final class MovePlans {
         };
     }
 
-    /** Named slots go to a shard. */
+    /** Plans the migration of the given slots to a shard. */
     public static OperationPlan move(SlotMap map, SlotSet slots, String shard) {
         MovePlan plan = SlotPlanner.move(map, slots, Optional.empty(), shard);
         String text = "move " + slots(plan) + " to shard " + shard + ".";
         return new OperationPlan(OperationKind.MOVE, shard, text, plan.moves());
     }
 
-    /** All slots are spread anew, or those of one shard. */
+    /** Plans a rebalance of all slots, or the distribution of one shard's slots over the other shards. */
     public static OperationPlan spread(SlotMap map, OperationKind kind, String shard, Spread spread) {
         boolean all = kind == OperationKind.REBALANCE;
         MovePlan plan = all
@@ -50,12 +53,11 @@ public final class MovePlans {
                 : SlotPlanner.drain(map, shard, spread.placement(), spread.weights());
         String text = all
                 ? "rebalance by moving " + slots(plan) + "."
-                : "move the " + slots(plan) + " of shard " + shard + " to the others"
-                        + (kind == OperationKind.REMOVE_SHARD ? " and forget it." : ".");
+                : "move the " + slots(plan) + " of shard " + shard + " to the other shards" + (kind == OperationKind.REMOVE_SHARD ? " and remove it." : ".");
         return OperationPlan.spreading(kind, shard, text, plan.moves(), spread);
     }
 
-    /** Slots that have gone on to somebody else since stay there. */
+    /** Replans a revert. Slots that have since moved to a third shard stay there. */
     private static OperationPlan revert(SlotMap map, OperationPlan plan) {
         List<SlotMove> left = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
@@ -75,20 +77,20 @@ public final class MovePlans {
         return plan.slots() + (plan.slots() == 1 ? " slot" : " slots");
     }
 
-    /** A shard is formed and gets its share. */
+    /** Plans the formation of a new shard, and the migration of its share of the slots. */
     public static OperationPlan add(SlotMap map, Shard added, Spread spread) {
         if (map.shard(added.id()).filter(s -> s.state() == ShardState.LOST).isPresent()) {
             throw new PlanRefusedException(
-                    PlanRefusal.SHARD_LOST, "shard " + added.id() + " was lost before it had its share of the slots");
+                    PlanRefusal.SHARD_LOST, "shard " + added.id() + " was lost before it received its share of the slots");
         }
         MovePlan moves = SlotPlanner.rebalance(withActive(map, added), spread.placement(), spread.weights());
-        String text = "form shard " + added.id() + " of "
+        String text = "form shard " + added.id() + " from "
                 + added.nodes().map(Node::agent).collect(Collectors.joining(", ")) + ", then move " + slots(moves)
                 + ".";
         return OperationPlan.adding(added, text, moves.moves(), spread);
     }
 
-    /** The map as if the new shard served already, for the planner. */
+    /** Returns the map as if the new shard were already active, as input for the planner. */
     private static SlotMap withActive(SlotMap map, Shard added) {
         List<Shard> shards = new ArrayList<>(map.shards());
         shards.removeIf(shard -> shard.id().equals(added.id()));

@@ -3,17 +3,18 @@ package io.slotkeeper.core.operation;
 import java.util.Objects;
 
 /**
- * How gently keys are moved.
+ * The throttle and the big-key policy of a slot migration.
  *
- * @param keysPerSecond most keys that may be moved in a second, over all shards; 0 for as many as the nodes have time for
- * @param bigKeyBytes a key that takes more memory than this is big
- * @param bigKeys what is done about slots that hold one
+ * @param keysPerSecond the maximum number of keys to move per second, across all shards; 0 for as many as the load on
+ *     the nodes allows
+ * @param bigKeyBytes the memory usage above which a key is big
+ * @param bigKeys how to handle slots that hold a big key
  */
 public record MoveSettings(long keysPerSecond, long bigKeyBytes, BigKeyPolicy bigKeys) {
-    /** No throttle, keys above 16 MiB are big, their slots move last. */
+    /** The defaults: no throttle, keys above 16 MiB are big, and their slots move last. */
     public static final MoveSettings DEFAULTS = new MoveSettings(0, 16L << 20, BigKeyPolicy.LAST);
 
-    /** The highest rate: no throttle, and the move does not give way to clients either. */
+    /** The highest rate. The migration is not throttled, and does not slow down for clients either. */
     public static final long FULL_SPEED = 1_000_000_000;
 
     public MoveSettings {
@@ -25,9 +26,9 @@ public record MoveSettings(long keysPerSecond, long bigKeyBytes, BigKeyPolicy bi
     }
 
     /**
-     * Checks a throttle.
+     * Validates a throttle.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the rate is out of range
      */
     public static void checkKeysPerSecond(long keysPerSecond) {
         if (keysPerSecond < 0 || keysPerSecond > FULL_SPEED) {
@@ -40,7 +41,7 @@ public record MoveSettings(long keysPerSecond, long bigKeyBytes, BigKeyPolicy bi
         return new MoveSettings(next, bigKeyBytes, bigKeys);
     }
 
-    /** Whether keys are to move no faster than {@link #keysPerSecond}. */
+    /** Returns whether {@link #keysPerSecond} limits the migration. */
     public boolean isThrottled() {
         return keysPerSecond > 0 && keysPerSecond < FULL_SPEED;
     }

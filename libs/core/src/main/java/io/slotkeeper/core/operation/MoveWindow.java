@@ -4,50 +4,58 @@ import io.slotkeeper.core.map.SlotMove;
 import java.util.Objects;
 
 /**
- * A few slots that move together. From {@link State#OPEN} on a node may hold marks for them; once closed the window leaves
- * the journal.
+ * A batch of slots that migrate together. From {@link State#OPEN} on, a node may have the slots in the IMPORTING or
+ * MIGRATING state. A closed batch is removed from the journal.
  *
- * @param number 1, 2, … within the operation
- * @param move which slots, and between which shards
- * @param state how far it is
+ * @param number the batch number within the operation, starting at 1
+ * @param move the slots, the source and the target
+ * @param state the progress of the batch
  */
 public record MoveWindow(int number, SlotMove move, State state) {
-    /** How far a window is. The names are part of the encoding of records. */
+    /** The progress of a batch. The names are stored in log records. */
     public enum State {
-        /** The source owns the slots. Whether their keys are copied or moved one by one is still open, or the latter. */
+        /**
+         * The source owns the slots. The migration method is not chosen yet, or the keys are being moved one by one.
+         */
         OPEN,
-        /** The source owns the slots and takes them back: no key has been moved. */
+        /** The batch is being rolled back before any key has moved. The source owns the slots. */
         TAKING_BACK,
-        /** The target owns the slots and has all of their keys; nodes have yet to learn of it. */
+        /** The target owns the slots and has all of their keys. The nodes have yet to learn the new owner. */
         HANDED_OVER,
-        /** The source owns the slots and serves all of their keys; what the target holds of them are copies. */
+        /** The source owns the slots and serves all of their keys. The keys on the target are only copies. */
         COPYING,
-        /** The target owns the slots and has all of their keys; nodes have yet to learn of it, and the source holds copies. */
+        /**
+         * The cutover is committed: the target owns the slots and has all of their keys. The nodes have yet to learn
+         * the new owner, and the source holds leftover keys.
+         */
         SWITCHED,
-        /** The source owns the slots and keeps them; the target's copies have yet to go. */
+        /**
+         * The copy is being rolled back. The source keeps the slots, and the copies on the target have yet to be
+         * deleted.
+         */
         DISCARDING,
         /**
-         * The nodes move the slots by themselves, and the target takes them when it has their keys. Until it has said whether it did,
-         * neither of the two primaries is replaced.
+         * The servers move the slots by atomic slot migration, and the target claims them when it has their keys.
+         * Neither primary is replaced until the target has reported the outcome.
          */
         ATOMIC;
 
-        /** Whether keys are copied while the source serves them; else they are moved one by one. */
+        /** Returns whether the keys are copied while the source serves them, instead of being moved one by one. */
         public boolean isCopy() {
             return this == COPYING || this == SWITCHED || this == DISCARDING;
         }
 
-        /** Whether the source keeps the slots. */
+        /** Returns whether the batch is being rolled back, so that the source keeps the slots. */
         public boolean isTakenBack() {
             return this == TAKING_BACK || this == DISCARDING;
         }
 
-        /** Whether the owner of the slots will not change any more. */
+        /** Returns whether the owner of the slots is final. */
         public boolean mayClose() {
             return !mayTurnBack();
         }
 
-        /** Whether the window can still be taken back. */
+        /** Returns whether the batch can still be rolled back. */
         public boolean mayTurnBack() {
             return this == OPEN || this == COPYING || this == ATOMIC;
         }
@@ -62,7 +70,7 @@ public record MoveWindow(int number, SlotMove move, State state) {
         return new MoveWindow(number, move, next);
     }
 
-    /** Whether the slots are marked as on their way in the slot map. */
+    /** Returns whether the slot map lists these slots as migrating. */
     public boolean isOpen() {
         return state != State.HANDED_OVER && state != State.SWITCHED;
     }

@@ -3,15 +3,15 @@ package io.slotkeeper.core.operation;
 import java.util.Objects;
 
 /**
- * A long-running piece of work. Immutable.
+ * A long-running change to the cluster, such as a rebalance. Immutable.
  *
- * @param id 1, 2, …, never used again
- * @param plan what it is to do
- * @param settings how gently
- * @param status what it is going through
- * @param journal how far it is
- * @param startedAtMillis wall-clock time at which it was asked for, milliseconds since 1970
- * @param endedAtMillis wall-clock time of its end, 0 while it has not ended
+ * @param id the id, starting at 1 and never reused
+ * @param plan what the operation does
+ * @param settings the throttle and the big-key policy
+ * @param status the current state and its reason
+ * @param journal the progress
+ * @param startedAtMillis wall-clock time of the request, in milliseconds since 1970
+ * @param endedAtMillis wall-clock time of the end; 0 until the operation has ended
  */
 public record Operation(
         long id,

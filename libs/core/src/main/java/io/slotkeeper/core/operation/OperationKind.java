@@ -2,43 +2,46 @@ package io.slotkeeper.core.operation;
 
 import java.util.Locale;
 
-/** What an operation is for. The names are part of the encoding of records. */
+/** The type of an operation. The names are stored in log records. */
 public enum OperationKind {
-    /** Named slots go to a shard. */
+    /** Migrates the given slots to a shard. */
     MOVE,
-    /** All slots are spread anew. */
+    /** Redistributes all slots. */
     REBALANCE,
-    /** Nodes that are in no shard become one, and it gets its share of the slots. */
+    /** Forms a new shard from spares, and gives it its share of the slots. */
     ADD_SHARD,
-    /** A shard gives all of its slots away. */
+    /** Migrates all slots of a shard to other shards. */
     DRAIN_SHARD,
-    /** A shard gives all of its slots away and is then forgotten. */
+    /** Migrates all slots of a shard to other shards, and then removes the shard. */
     REMOVE_SHARD,
-    /** Nodes that are in no shard become replicas of one. */
+    /** Adds spares to a shard as replicas. */
     ADD_REPLICA,
-    /** Replicas leave their shards and are empty afterwards. */
+    /** Removes replicas from their shards, and empties them. */
     REMOVE_REPLICA,
-    /** Nodes that are gone for good leave the cluster and its list of nodes. */
+    /** Removes and unregisters nodes that are permanently down. */
     FORGET_NODE,
-    /** Slots that somebody moved, or began to move, by other means go where they belong. Begun by the leader itself only. */
+    /**
+     * Brings slots that were moved, or partly moved, outside Slotkeeper to the right shard. Only the leader starts this
+     * operation.
+     */
     REVERT;
 
-    /** Whether people may ask for it. */
+    /** Returns whether the operator can request this type. */
     public boolean isByRequest() {
         return this != REVERT;
     }
 
-    /** Whether it is about nodes that are named, and moves no slots. */
+    /** Returns whether this type acts on specific nodes, and migrates no slots. */
     public boolean isOfNodes() {
         return this == ADD_REPLICA || this == REMOVE_REPLICA || this == FORGET_NODE;
     }
 
-    /** Whether nodes join or leave shards. */
+    /** Returns whether nodes join or leave shards. */
     public boolean changesNodes() {
         return isOfNodes() || this == ADD_SHARD || this == REMOVE_SHARD;
     }
 
-    /** The name in the interfaces: {@code remove-shard}. */
+    /** Returns the name used in the APIs, such as {@code remove-shard}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

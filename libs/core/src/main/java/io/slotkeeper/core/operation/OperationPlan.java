@@ -10,15 +10,16 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What an operation is to do, as it was asked for.
+ * The requested work of an operation.
  *
- * @param kind what it is for
- * @param shard the shard that it is about; empty when it is about all
- * @param text one sentence
- * @param moves what has to move, at most one move for every pair of shards
- * @param added the shard that is formed first, still without slots
- * @param nodes those that become replicas of the shard, or that leave theirs, see {@link OperationKind#isOfNodes}
- * @param spread how the slots were spread; a plan that things have overtaken is made anew by it
+ * @param kind the type of the operation
+ * @param shard the affected shard; empty if the operation affects all shards
+ * @param text a one-sentence description
+ * @param moves the slot migrations, at most one for each pair of shards
+ * @param added the shard to form first, still without slots
+ * @param nodes the nodes that join the shard as replicas, or that leave their shards; see
+ *     {@link OperationKind#isOfNodes}
+ * @param spread the distribution rule, which is used again if the operation has to be replanned
  */
 public record OperationPlan(
         OperationKind kind,
@@ -38,34 +39,34 @@ public record OperationPlan(
         Objects.requireNonNull(spread);
     }
 
-    /** One whose slots go to shards that are named. */
+    /** Creates a plan whose target shards are given explicitly. */
     public OperationPlan(OperationKind kind, String shard, String text, List<SlotMove> moves) {
         this(kind, shard, text, moves, Optional.empty(), List.of(), Spread.EVEN);
     }
 
-    /** One that spreads slots over shards that are there. */
+    /** Creates a plan that distributes slots over existing shards. */
     public static OperationPlan spreading(
             OperationKind kind, String shard, String text, List<SlotMove> moves, Spread spread) {
         return new OperationPlan(kind, shard, text, moves, Optional.empty(), List.of(), spread);
     }
 
-    /** One that moves no slots, but changes which nodes are in which shard. */
+    /** Creates a plan that adds or removes nodes, and migrates no slots. */
     public static OperationPlan ofNodes(OperationKind kind, String shard, String text, List<Node> nodes) {
         return new OperationPlan(kind, shard, text, List.of(), Optional.empty(), nodes, Spread.EVEN);
     }
 
-    /** One that forms a shard first. */
+    /** Creates a plan that forms a new shard first. */
     public static OperationPlan adding(Shard added, String text, List<SlotMove> moves, Spread spread) {
         return new OperationPlan(
                 OperationKind.ADD_SHARD, added.id(), text, moves, Optional.of(added), List.of(), spread);
     }
 
-    /** Whether nothing would change. */
+    /** Returns whether the plan changes nothing. */
     public boolean isEmpty() {
         return moves.isEmpty() && added.isEmpty() && nodes.isEmpty() && kind != OperationKind.REMOVE_SHARD;
     }
 
-    /** All slots that move. */
+    /** Returns all slots that the plan migrates. */
     public SlotSet slots() {
         return moves.stream().map(SlotMove::slots).reduce(SlotSet.empty(), SlotSet::union);
     }

@@ -2,19 +2,19 @@ package io.slotkeeper.core.operation;
 
 import java.util.Locale;
 
-/** What an operation is going through. The names are part of the encoding of records. */
+/** The lifecycle state of an operation. The names are stored in log records. */
 public enum OperationState {
-    /** It waits for the operation before it. */
+    /** The operation waits for an earlier operation to end. */
     QUEUED(false),
-    /** It goes on. */
+    /** The operation is in progress. */
     RUNNING(false),
-    /** It stands still, by request or because it met something that people have to decide. */
+    /** The operator has paused the operation, or it has hit a problem that the operator must resolve. */
     PAUSED(false),
-    /** It ends what is open and begins nothing more. */
+    /** The operation finishes or rolls back its open work, and starts nothing new. */
     ABORTING(false),
-    /** All is done. */
+    /** The operation has completed. */
     DONE(true),
-    /** It was aborted; what had been finished before stays. */
+    /** The operation was aborted. Work that had already completed is kept. */
     ABORTED(true);
 
     private final boolean ended;
@@ -23,12 +23,12 @@ public enum OperationState {
         this.ended = ended;
     }
 
-    /** Nothing comes after it. */
+    /** Returns whether this state is final. */
     public boolean ended() {
         return ended;
     }
 
-    /** The name in the interfaces: {@code running}. */
+    /** Returns the name used in the APIs, such as {@code running}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -3,14 +3,14 @@ package io.slotkeeper.core.operation;
 import java.util.Objects;
 
 /**
- * What an operation is going through, and why.
+ * The state of an operation, with the reason for it.
  *
  * @param state the state
- * @param code stable reason code of the last change of state
- * @param text the reason in one sentence, empty when there is nothing to say
+ * @param code the stable reason code of the last state change
+ * @param text a one-sentence explanation; may be empty
  */
 public record OperationStatus(OperationState state, String code, String text) {
-    /** The operation has done all that it was to do. */
+    /** The status of an operation that has completed all of its work. */
     public static final OperationStatus COMPLETE = new OperationStatus(OperationState.DONE, "OPERATION_DONE", "");
 
     public OperationStatus {

@@ -11,15 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All operations that are remembered. Immutable. At most one of them moves slots at any time: two would meet at the same
- * nodes and the second was planned for what the first is changing. The others queue.
+ * All operations that the cluster remembers. Immutable.
  *
- * @param all in the order of their ids
- * @param nextId id of the next one
- * @param copyEnds of switched windows, as far as they were recorded; each goes with its window
+ * <p>At most one operation migrates slots at a time, and the others are queued. Two concurrent operations would compete
+ * for the same nodes, and the second one was planned for a slot map that the first one is changing.
+ *
+ * @param all the operations, sorted by id
+ * @param nextId the id of the next operation
+ * @param copyEnds the recorded copy ends of batches that were cut over; each is removed together with its batch
  */
 public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnds) {
-    /** How many ended ones are kept. */
+    /** The maximum number of ended operations that are kept. */
     public static final int ENDED_LIMIT = 50;
 
     public Operations {
@@ -35,7 +37,7 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
         return all.stream().filter(o -> o.id() == id).findFirst();
     }
 
-    /** The one that moves slots, or stands still in the middle of it. */
+    /** Returns the operation in progress, which may be running, paused or aborting. */
     public Optional<Operation> current() {
         for (Operation operation : all) {
             if (operation.isLive() && operation.state() != OperationState.QUEUED) {
@@ -45,22 +47,25 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
         return Optional.empty();
     }
 
-    /** What a queued operation waits for, one clause: the one that is under way, or else the first in the queue. */
+    /**
+     * Returns a clause that names what a queued operation waits for: the operation in progress, or else the first one
+     * in the queue.
+     */
     public String obstacle(Operation queued) {
         return current()
                 .or(() -> nextQueued().filter(first -> first.id() < queued.id()))
-                .map(before -> "operation " + before.id() + " has to end" + standstill(before))
+                .map(before -> "operation " + before.id() + " must finish first" + standstill(before))
                 .orElse("");
     }
 
     private static String standstill(Operation operation) {
         String why = operation.status().text().replaceFirst("\\.$", "");
         return operation.state() == OperationState.PAUSED
-                ? ", which is paused" + (why.isEmpty() ? "" : ": " + why)
+                ? ", but is paused" + (why.isEmpty() ? "" : ": " + why)
                 : "";
     }
 
-    /** Whether any has not ended. A plain loop: it is asked at every report. */
+    /** Returns whether any operation has not ended. This is a plain loop because it runs for every heartbeat. */
     public boolean hasLive() {
         for (Operation operation : all) {
             if (operation.isLive()) {
@@ -70,7 +75,7 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
         return false;
     }
 
-    /** The operation if it has that window, and the window is in such a state. */
+    /** Returns the operation if it has that batch, and the state of the batch matches. */
     public Optional<Operation> find(long id, int window, Predicate<MoveWindow.State> state) {
         return find(id).filter(operation -> operation
                 .journal()
@@ -79,24 +84,24 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
                 .isPresent());
     }
 
-    /** The same without those that have not ended. */
+    /** Returns a copy that contains only the ended operations. */
     public Operations ended() {
         return new Operations(all.stream().filter(o -> !o.isLive()).toList(), nextId, List.of());
     }
 
-    /** The oldest that waits. */
+    /** Returns the oldest queued operation. */
     public Optional<Operation> nextQueued() {
         return all.stream().filter(o -> o.state() == OperationState.QUEUED).findFirst();
     }
 
-    /** Windows that are not closed. */
+    /** Returns all batches that are not closed. */
     public Stream<MoveWindow> windows() {
         return all.stream().flatMap(o -> o.journal().windows().stream());
     }
 
     /**
-     * Shards whose nodes are moving slots among them by themselves: before they have said who owns them, nobody knows, and no primary of
-     * these shards is replaced.
+     * Returns the shards that take part in an atomic slot migration. The owner of those slots is unknown until the
+     * nodes report it, so the primaries of these shards are not replaced.
      */
     public Set<String> undecided() {
         return windows()
@@ -105,7 +110,7 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What the slot map shows as open migrations. */
+    /** Returns the migrations that the slot map lists as in progress. */
     public List<SlotMove> openMigrations() {
         return windows().filter(MoveWindow::isOpen).map(MoveWindow::move).toList();
     }
@@ -128,12 +133,15 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
                         .toList());
     }
 
-    /** Empty for a window that was handed over while some coordinator could not read of it. */
+    /**
+     * Returns the copy end of a batch. It is empty if the batch was handed over while a coordinator could not read that
+     * record type.
+     */
     public Optional<CopyEnd> copyEnd(long id, int window) {
         return copyEnds.stream().filter(end -> end.isOf(id, window)).findFirst();
     }
 
-    /** In place of what was known of its window. */
+    /** Returns a copy in which this copy end replaces the previous one of its batch. */
     public Operations with(CopyEnd end) {
         Stream<CopyEnd> others = copyEnds.stream().filter(other -> !other.isOf(end.operation(), end.window()));
         return new Operations(all, nextId, Stream.concat(others, Stream.of(end)).toList());

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.operation;
 
 /**
- * How far an operation is, as the log knows it.
+ * The committed progress of an operation.
  *
- * @param slotsDone slots that the target owns
- * @param slotsSkipped slots that stay because of a big key
- * @param keys keys moved in finished windows
- * @param bytes their size as it was measured in memory
+ * @param slotsDone the number of slots that their target owns
+ * @param slotsSkipped the number of slots that were skipped because of a big key
+ * @param keys the number of keys moved in completed batches
+ * @param bytes the measured memory usage of those keys
  */
 public record Progress(int slotsDone, int slotsSkipped, long keys, long bytes) {
-    /** Nothing is done. */
+    /** The progress before any work is done. */
     public static final Progress NONE = new Progress(0, 0, 0, 0);
 
     Progress plus(int slots, long moreKeys, long moreBytes) {

@@ -1,2 +1,2 @@
-/** Operations: long-running work that is journaled in the log, so that any leader can go on with it. */
+/** Operations: long-running work whose progress is stored in the Raft log, so that any leader can resume it. */
 package io.slotkeeper.core.operation;

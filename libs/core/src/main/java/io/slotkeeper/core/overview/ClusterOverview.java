@@ -4,17 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the cluster is doing, as its leader sees it.
+ * The health of the cluster, as the leader sees it.
  *
- * @param ready all slots are owned, and the primary of each takes writes
- * @param phase {@code electing}, {@code gathering}, {@code forming}, {@code active} or {@code degraded}; {@code waiting}
- *     for a wish to adopt; {@code observing}, {@code taking-over} or {@code handing-back} while not in charge
- * @param text one sentence: what is being waited for, or that all is well
- * @param nodes live particulars, by agent name
- * @param shards live particulars, by shard id
- * @param pauses what somebody has paused for maintenance
- * @param operation how the operation that is under way gets on
- * @param warnings what hurts nobody yet, and would after the next change of a primary or of slots
+ * @param ready every slot has an owner, and the primary of each owner accepts writes
+ * @param phase {@code electing}, {@code gathering}, {@code forming}, {@code active} or {@code degraded};
+ *     {@code waiting} until the operator requests an adoption; {@code observing}, {@code taking-over} or
+ *     {@code handing-back} while Slotkeeper does not manage the nodes
+ * @param text a summary for the operator: the current problems, what Slotkeeper is waiting for, or that all shards
+ *     serve
+ * @param nodes the live status of each node, sorted by agent name
+ * @param shards the live status of each shard, sorted by shard id
+ * @param pauses the active maintenance pauses
+ * @param operation the progress of the current operation
+ * @param warnings problems that do not affect clients yet, but would after the next promotion or slot migration
  */
 public record ClusterOverview(
         boolean ready,
@@ -28,9 +30,9 @@ public record ClusterOverview(
     /**
      * A maintenance pause.
      *
-     * @param shard shard id; empty for all shards
-     * @param leftMillis how much longer
-     * @param reason of whoever asked for it; may be empty
+     * @param shard the shard id; empty for all shards
+     * @param leftMillis the remaining time
+     * @param reason the reason that the operator gave; may be empty
      */
     public record Pause(String shard, long leftMillis, String reason) {}
 

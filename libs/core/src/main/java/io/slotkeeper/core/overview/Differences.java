@@ -20,19 +20,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What each node has for itself, and should have alike: nothing brings it along when a replica takes over, or when slots go to another
- * shard.
+ * Warns about per-node configuration that should be the same on all nodes. Neither a promotion nor a slot migration
+ * carries this configuration over.
  *
  * <pre>
- * USERS_DIFFER      an ACL user is missing at a node, or has other rights or passwords there
- * FUNCTIONS_DIFFER  two shards hold different versions of a library of functions
- * DECLARATION_NOT_TAKEN  a node refuses a user or a setting that is declared for all
+ * USERS_DIFFER           an ACL user is missing on a node, or has other permissions or passwords there
+ * FUNCTIONS_DIFFER       two shards have different versions of a function library
+ * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
  * </pre>
  *
- * It also records the {@link ServerWarnings} and {@link ImportWarnings} in the history.
+ * <p>This class also records the {@link ServerWarnings} and {@link ImportWarnings} in the history.
  */
 public final class Differences {
-    /** Who changes all nodes one after the other needs a moment. */
+    /**
+     * How long a warning must last before it is recorded. An operator who changes the nodes one by one needs that time.
+     */
     private static final long LASTS_MILLIS = 1000;
 
     private static final int MOST_NAMES = 5;
@@ -41,14 +43,14 @@ public final class Differences {
     private final Map<String, Seen> seen = new HashMap<>();
     private long lookedNanos;
 
-    /** A difference in these words, since when, and whether people were told. */
+    /** The current text of a warning, when that text first appeared, and whether it is recorded in the history. */
     private record Seen(String text, long sinceNanos, boolean told) {}
 
     public Differences(LoopContext context) {
         this.context = context;
     }
 
-    /** Writes down what is new. */
+    /** Records new warnings in the history. */
     public void tick() {
         if (context.now().millisSince(lookedNanos) < LASTS_MILLIS) {
             return;
@@ -68,9 +70,9 @@ public final class Differences {
         }
     }
 
-    /** What differs now. */
+    /** Returns the current warnings. */
     List<ShardStatus.Finding> warnings() {
-        // As nearly always; this is asked twice a second.
+        // Fast path: this runs twice a second, and the nodes almost always agree.
         Stream<ShardStatus.Finding> belongings = context.news().areBelongingsAlike()
                 ? Stream.empty()
                 : Stream.of(users(), functions(), refused()).flatMap(Optional::stream);
@@ -90,13 +92,13 @@ public final class Differences {
                         true)
                 .map(names -> new ShardStatus.Finding(
                         "USERS_DIFFER",
-                        "ACL users are not the same on all nodes: " + names
-                                + ". After a failover, a switchover or a move of"
-                                + " slots their clients would be refused: give every node the same, with `slotkeeper users set`, or one"
-                                + " aclfile."));
+                        "ACL users differ between nodes: " + names + ". Clients of these users may be rejected after a failover, switchover or slot migration." + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
     }
 
-    /** A shard that has none gets them with its first slots; replicas have those of their primary. */
+    /**
+     * Compares only primaries with slots. An empty shard receives the libraries with its first slots, and replicas
+     * replicate them.
+     */
     private Optional<ShardStatus.Finding> functions() {
         return compare(
                         context.state().map().shards().stream()
@@ -106,9 +108,7 @@ public final class Differences {
                         false)
                 .map(names -> new ShardStatus.Finding(
                         "FUNCTIONS_DIFFER",
-                        "Shards hold different versions of a library of functions: " + names
-                                + ". A new shard gets one of"
-                                + " them: give all the right one, with `slotkeeper functions set`."));
+                        "Shards have different versions of a function library: " + names + ". A new shard could get either version." + " Load the correct one on all shards with `slotkeeper functions set`."));
     }
 
     private Optional<ShardStatus.Finding> refused() {
@@ -127,8 +127,7 @@ public final class Differences {
                 ? Optional.empty()
                 : Optional.of(new ShardStatus.Finding(
                         "DECLARATION_NOT_TAKEN",
-                        "Not every node takes what is declared for all: " + texts
-                                + ". Declare what all servers take, or use servers of one version."));
+                        "Some nodes reject managed users, settings or functions: " + texts + ". Use values that all servers accept, or run the same server version on all nodes."));
     }
 
     private Optional<String> compare(
@@ -156,7 +155,7 @@ public final class Differences {
         return Optional.of(texts.stream().limit(MOST_NAMES).collect(Collectors.joining("; ")) + more);
     }
 
-    /** What most nodes have is taken for right. */
+    /** Describes how one entry differs between the nodes. The most common value is assumed to be correct. */
     private static Optional<String> difference(
             String name, Map<Node, SortedMap<String, String>> known, boolean missingCounts) {
         Map<String, Long> votes = known.values().stream()
@@ -168,10 +167,10 @@ public final class Differences {
                 .getKey();
         List<String> parts = new ArrayList<>();
         if (missingCounts) {
-            nodes(known, has -> !has.containsKey(name)).ifPresent(nodes -> parts.add("missing at " + nodes));
+            nodes(known, has -> !has.containsKey(name)).ifPresent(nodes -> parts.add("missing on " + nodes));
         }
         nodes(known, has -> has.containsKey(name) && !has.get(name).equals(usual))
-                .ifPresent(nodes -> parts.add("another one at " + nodes));
+                .ifPresent(nodes -> parts.add("different on " + nodes));
         return parts.isEmpty() ? Optional.empty() : Optional.of("'" + name + "' is " + String.join(", ", parts));
     }
 

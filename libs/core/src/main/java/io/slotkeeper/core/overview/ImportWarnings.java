@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warnings about {@code slotkeeper import}.
+ * Produces the warnings about {@code slotkeeper import}.
  *
  * <pre>
- * IMPORT_RUNNING     an import into this cluster has not cut over yet
- * IMPORT_INCOMPLETE  it has stopped before its cut-over
- * CUT_OVER_FENCE     this cluster was the source of an import, and nodes still have the fence of its cut-over
+ * IMPORT_RUNNING     an import into this cluster has not reached its cutover yet
+ * IMPORT_INCOMPLETE  an import into this cluster stopped before its cutover
+ * CUT_OVER_FENCE     this cluster was the source of an import, and nodes still have the cutover fence
  * </pre>
  */
 final class ImportWarnings {
@@ -46,10 +46,10 @@ final class ImportWarnings {
         String subject = found.source().isEmpty() ? "An import" : "An import from " + found.source();
         return found.running()
                 ? new ShardStatus.Finding(
-                        "IMPORT_RUNNING", subject + " is running. Do not write to this cluster before its cut-over.")
+                        "IMPORT_RUNNING", subject + " is running. Do not write to this cluster before its cutover.")
                 : new ShardStatus.Finding(
                         "IMPORT_INCOMPLETE",
-                        subject + " has stopped before its cut-over, so keys may be missing or outdated. Continue it"
+                        subject + " has stopped before its cutover, so keys may be missing or outdated. Continue it"
                                 + " with `slotkeeper import --resume`, or delete the key " + UnfinishedImport.KEY
                                 + " to keep the data as it is.");
     }

@@ -1,16 +1,18 @@
 package io.slotkeeper.core.overview;
 
 /**
- * How an operation that is under way gets on, in the eyes of one coordinator. Soft state.
+ * The live progress of the current operation, as one coordinator sees it. It is not stored in the log.
  *
- * @param operation its id
- * @param keys moved so far; the leader counts those of slots that are not finished too
- * @param bytes memory of these keys
- * @param keysTotal keys of all slots that move: those that have, and those that will by what their nodes hold now
- * @param keysPerSecond over the last seconds; 0 while nothing moves
- * @param bytesPerSecond memory of the keys, over the last seconds
- * @param etaMillis until the last slot has moved at this rate; -1 while that cannot be told
- * @param waitingFor what it waits for, one clause; empty when it goes on, or when only the leader can tell
+ * @param operation the id of the operation
+ * @param keys the number of keys moved so far. The leader includes the keys of unfinished slots
+ * @param bytes the memory usage of those keys
+ * @param keysTotal the keys moved so far, plus an estimate of the remaining keys from the current key counts of the
+ *     sources
+ * @param keysPerSecond the rate over the last few seconds; 0 while nothing moves
+ * @param bytesPerSecond the same rate, in bytes of memory
+ * @param etaMillis the estimated time until the last slot has moved; -1 if unknown
+ * @param waitingFor a clause that says what the operation waits for; empty if it is not waiting, or if only the leader
+ *     knows the reason
  */
 public record LiveProgress(
         long operation,

@@ -7,20 +7,20 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
 /**
- * What is known of one agent and its node.
+ * The status of one agent and its node.
  *
- * @param agent stable name
- * @param node the registered node; absent while the agent has presented none
- * @param shard id of its shard; empty for a spare
+ * @param agent the stable name of the agent
+ * @param node the registered node; absent until the agent has registered a node
+ * @param shard the id of the node's shard; empty for a spare
  * @param role {@code primary}, {@code replica}, {@code spare} or {@code unusable}, according to the slot map
- * @param process state of the server process
- * @param agentAlive reports arrive
- * @param reportAgeMillis age of the newest report; -1 when there was none since this leader's election
- * @param problem why the node cannot be used
- * @param view what the node last said of itself
- * @param lagBytes replica: bytes of replication stream it is behind its primary; -1 when unknown
- * @param drained it is about to be restarted by somebody, and not promoted until then
- * @param note one sentence about what is wrong or being done; empty when all is well
+ * @param process the state of the server process
+ * @param agentAlive the agent is sending heartbeats
+ * @param reportAgeMillis the age of the latest heartbeat; -1 if none has arrived since this leader was elected
+ * @param problem the reason why the node cannot be used
+ * @param view the state that the node last reported
+ * @param lagBytes for a replica: its replication lag in bytes; -1 if unknown
+ * @param drained the operator is about to restart the node, which is not promoted until then
+ * @param note a short description of a problem or an action in progress; empty if the node is healthy
  */
 public record NodeStatus(
         String agent,
@@ -35,7 +35,10 @@ public record NodeStatus(
         long lagBytes,
         boolean drained,
         String note) {
-    /** Whether a living agent says that it is up and, of a replica, that it keeps up with its primary: it can be counted on. */
+    /**
+     * Returns whether the node is healthy: a live agent reports it as up and usable, and a replica is synced and
+     * connected to its primary.
+     */
     public boolean isInSync() {
         return agentAlive
                 && process == ProcessState.UP

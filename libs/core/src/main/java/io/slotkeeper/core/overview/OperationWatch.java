@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Watches how fast the current operation gets on. Works from the log and from what nodes report, which every coordinator
- * hears, so each can tell; the leader knows more.
+ * Measures the speed of the current operation. It uses the log and the heartbeats, which every coordinator receives, so
+ * every coordinator can report progress. The leader's numbers are more precise.
  */
 public final class OperationWatch {
     private static final long SAMPLE_EVERY_MILLIS = 500;
     private static final long WINDOW_MILLIS = 10_000;
 
     private final ClusterModel context;
-    /** What the leader knows beyond the log; empty on a follower. */
+    /** The leader's in-memory migration state; empty on a follower. */
     private final Optional<Migrations> migrations;
 
     private final NodesAwaited awaited;
@@ -58,7 +58,7 @@ public final class OperationWatch {
         }
     }
 
-    /** The leader counts keys of slots that are not finished too: a single one can take minutes. */
+    /** Takes a sample. The leader includes the keys of unfinished slots, because a single slot can take minutes. */
     private Sample sample(Operation operation) {
         Progress progress = operation.journal().progress();
         return new Sample(
@@ -69,7 +69,7 @@ public final class OperationWatch {
                         + migrations.map(Migrations::bytesInOpenWindows).orElse(0L));
     }
 
-    /** How the current operation gets on; empty when there is none. */
+    /** Returns the progress of the current operation, or empty if there is none. */
     public Optional<LiveProgress> progress() {
         return context.state().operations().current().map(this::progress);
     }
@@ -86,7 +86,7 @@ public final class OperationWatch {
         }
         Sample first = samples.getFirst();
         long millis = Math.max(1, context.now().millisSince(first.nanos));
-        // What is copied anew counts from the beginning again.
+        // The counts decrease when a copy restarts from the beginning.
         long keyRate = Math.max(0, now.keys - first.keys) * 1000 / millis;
         long byteRate = Math.max(0, now.bytes - first.bytes) * 1000 / millis;
         int slotsDone = now.slotsDone - first.slotsDone;
@@ -110,7 +110,7 @@ public final class OperationWatch {
         return slotsDone > 0 ? slotsLeft * millis / slotsDone : -1;
     }
 
-    /** Keys that have yet to move, if those of a node are spread evenly over its slots. */
+    /** Estimates the keys that remain to be moved, assuming that each node's keys are spread evenly over its slots. */
     private long keysLeft(MoveJournal journal) {
         return Stream.concat(journal.waiting().stream(), open(journal))
                 .mapToLong(this::keys)
@@ -121,7 +121,7 @@ public final class OperationWatch {
         return journal.windows().stream().filter(MoveWindow::isOpen).map(MoveWindow::move);
     }
 
-    /** How many keys the slots of a move hold, by what their node says of all of its slots. */
+    /** Estimates the keys in the slots of a migration from the total key count of its source. */
     long keys(SlotMove move) {
         Optional<Shard> source = context.state().map().shard(move.from());
         int owned = source.map(s -> s.slots().size()).orElse(0);

@@ -31,12 +31,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the cluster for people and interfaces. */
+/** Builds the {@link ClusterOverview} that the status command, the dashboard and the APIs show. */
 public final class Overviews {
-    /** More than this cannot be what is written between two reports: a replica is catching up. */
+    /** A replica with more lag than this is catching up: the writes between two heartbeats cannot explain it. */
     private static final long MOST_LAG_BYTES = 16 << 20;
 
-    /** An agent without a node of the cluster that has been silent for so long is gone. */
+    /** An agent without a registered node is omitted after it has sent no heartbeat for this long. */
     private static final long GONE_AFTER_MILLIS = 10_000;
 
     private final ClusterModel context;
@@ -84,7 +84,7 @@ public final class Overviews {
             return overview(
                     serving,
                     Charge.OBSERVING.label(),
-                    "The agents obey another group of coordinators, which has taken the nodes over. " + text,
+                    "Another coordinator group has taken over the nodes, and the agents now follow that group. " + text,
                     nodes,
                     shards,
                     warnings);
@@ -98,8 +98,8 @@ public final class Overviews {
     }
 
     /**
-     * What is wrong with a shard, and what people can do: why nobody takes over comes before what calls for it. That all nodes are gone
-     * says everything.
+     * Describes the problems of a shard and their remedies. The reason why a failover is blocked comes before the
+     * findings that call for it. If all nodes are down, only that is reported.
      */
     private List<String> troubles(ShardStatus status) {
         String id = status.shard().id();
@@ -111,8 +111,7 @@ public final class Overviews {
             return List.of(id + ": " + lost.get());
         }
         if (status.shard().state() == ShardState.LOST && status.shard().slots().isEmpty()) {
-            return List.of(id + ": Its slots went to other shards, without its keys: `slotkeeper remove-shard " + id
-                    + "` takes it out.");
+            return List.of(id + ": The shard is lost, and its slots were reassigned without their keys. Remove it with `slotkeeper remove-shard " + id + "`.");
         }
         Optional<String> standstill =
                 status.shard().state() == ShardState.ACTIVE ? context.standstill(id) : Optional.empty();
@@ -129,7 +128,10 @@ public final class Overviews {
         return texts.stream().map(text -> id + ": " + text).toList();
     }
 
-    /** One that has paused by itself stays so until people act, and all others wait behind it. */
+    /**
+     * Describes an operation that has paused itself. It stays paused until the operator acts, and blocks all queued
+     * operations.
+     */
     private Optional<String> stuckOperation() {
         return context.state()
                 .operations()
@@ -140,7 +142,7 @@ public final class Overviews {
                         + operation.status().text());
     }
 
-    /** What shards lack, and nobody is about to give them. */
+    /** Describes the shards that have no slots or no replica, unless an operation in progress may fix that. */
     private Stream<String> incomplete() {
         boolean busy = context.state().operations().current().isPresent();
         return context.state().map().shards().stream()
@@ -149,8 +151,7 @@ public final class Overviews {
     }
 
     private static String withoutSlots(Shard shard) {
-        return "Shard " + shard.id() + " has no slots: `slotkeeper rebalance` gives it some, `slotkeeper"
-                + " remove-shard " + shard.id() + "` takes it out.";
+        return "Shard " + shard.id() + " has no slots. Give it some with `slotkeeper rebalance`, or remove it with `slotkeeper" + " remove-shard " + shard.id() + "`.";
     }
 
     private Stream<String> withoutReplica(Shard shard) {
@@ -161,9 +162,7 @@ public final class Overviews {
         boolean spare = context.state().nodes().values().stream()
                 .anyMatch(node ->
                         context.state().map().shardOf(node.id()).isEmpty() && Formation.isFresh(context.sight(node)));
-        return Stream.of("Shard " + shard.id() + " has no replica, and stops when "
-                + shard.primary().label() + " is lost: " + (spare ? "" : "start a node with its agent, then ")
-                + "`slotkeeper add-replica " + shard.id() + "` gives it one.");
+        return Stream.of("Shard " + shard.id() + " has no replica, so it becomes unavailable if " + shard.primary().label() + " fails. " + (spare ? "Add one" : "Start a new node and its agent, then add it") + " with `slotkeeper add-replica " + shard.id() + "`.");
     }
 
     private ClusterOverview overview(
@@ -184,27 +183,27 @@ public final class Overviews {
                 ready, phase, text + patience(shards) + peace, nodes, shards, paused, operation.progress(), warnings);
     }
 
-    /** Says so where silent hosts are waited for longer than by the settings. */
+    /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration. */
     private String patience(List<ShardStatus> shards) {
         long usual = context.options().leases().leaseMillis();
         List<ShardStatus> slow =
                 shards.stream().filter(shard -> shard.leaseMillis() > usual).toList();
         return slow.isEmpty()
                 ? ""
-                : " Leases are renewed late, so a silent host is replaced after up to "
+                : " Leases were extended because renewals arrive late, so a primary on an unreachable host is replaced after up to "
                         + slow.stream()
                                 .mapToLong(ShardStatus::silenceMillis)
                                 .max()
                                 .orElse(0) + " ms ("
                         + slow.stream().map(shard -> shard.shard().id()).collect(Collectors.joining(", "))
-                        + "): agents or coordinators get too little processor time.";
+                        + "). Give the agents and coordinators more CPU.";
     }
 
-    /** The first thing that is not as it should be, as a clause; empty when all is well. */
+    /** Returns the first health problem as a clause, or empty if the cluster is healthy. */
     public Optional<String> unhealthy() {
         ClusterOverview overview = overview();
         if (!overview.ready() || !overview.phase().equals("active")) {
-            return Optional.of("this one is " + overview.phase() + ": " + overview.text());
+            return Optional.of("this cluster is " + overview.phase() + ": " + overview.text());
         }
         if (!overview.pauses().isEmpty()) {
             return Optional.of("automatic failovers are paused for maintenance; resume them first");
@@ -215,7 +214,10 @@ public final class Overviews {
                 .or(this::behind);
     }
 
-    /** The link of a replica that has just received a full copy is up before it has received what was written meanwhile. */
+    /**
+     * Finds a replica that is far behind. After a full sync, the link is up before the replica has received the writes
+     * made during the sync.
+     */
     private Optional<String> behind() {
         return context.state().map().shards().stream()
                 .map(context::view)
@@ -235,10 +237,7 @@ public final class Overviews {
     }
 
     private String waiting(List<NodeStatus> nodes) {
-        return "Agents are beside " + nodes.size() + " nodes"
-                + (Formation.isClusterThere(context) ? ", which hold a cluster with its data" : "")
-                + "; take the cluster over with `slotkeeper adopt`, or only watch it"
-                + " with `slotkeeper observe`.";
+        return "Agents are running on " + nodes.size() + " nodes" + (Formation.isClusterThere(context) ? ", which already form a cluster with data" : "") + ". Run `slotkeeper adopt` to manage the cluster, or" + " `slotkeeper observe` to only monitor it.";
     }
 
     private String gathering(List<NodeStatus> nodes) {
@@ -252,7 +251,7 @@ public final class Overviews {
                 .filter(n -> !n.note().isEmpty())
                 .map(n -> " " + n.agent() + ": " + n.note())
                 .collect(Collectors.joining());
-        return usable + " of " + wanted + " nodes are there; " + Math.max(0, wanted - usable)
+        return usable + " of " + wanted + " nodes are available; " + Math.max(0, wanted - usable)
                 + " more are needed to form "
                 + settings.shards() + " shards." + problems;
     }
@@ -323,7 +322,10 @@ public final class Overviews {
                 note(sight, process, problem));
     }
 
-    /** Before there are shards nobody has met anybody: who knows others knows them from elsewhere, perhaps from this cluster's former log. */
+    /**
+     * Returns whether the node belongs to another cluster. Slotkeeper introduces no nodes before the shards are
+     * planned, so a node that knows others met them elsewhere, possibly under an earlier log of this cluster.
+     */
     private boolean isOfAnother(NodeSight sight) {
         return context.state().map().shards().isEmpty()
                 && !context.options().adopt()
@@ -358,17 +360,17 @@ public final class Overviews {
         if (!sight.agentAlive()) {
             boolean unreached = sight.reachable().filter(reached -> !reached).isPresent();
             return !sight.agentLost()
-                    ? "no report yet"
-                    : unreached ? "not reached, and its agent is silent" : "unguarded: its agent is silent";
+                    ? "no heartbeat yet"
+                    : unreached ? "unreachable, and no heartbeats from its agent" : "no heartbeats from its agent";
         }
         return switch (process) {
             case UP -> context.state().maintenance().drained().containsKey(sight.id()) ? "drained for a restart" : "";
             case LOADING -> "loading its data set";
-            case GONE -> sight.isSupplanted() ? "gone; another node is at its address" : "process gone";
+            case GONE -> sight.isSupplanted() ? "down; a different node answers at its address" : "process is down";
             case SILENT -> "does not answer";
-            case BUSY -> "does not answer, but is at work";
-            case HUNG -> "hangs";
-            case UNKNOWN -> "not reached yet";
+            case BUSY -> "busy and does not answer";
+            case HUNG -> "process is hung";
+            case UNKNOWN -> "its agent has not reached it yet";
         };
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warnings about the server processes themselves.
+ * Produces the warnings about the server processes.
  *
  * <pre>
  * BOOT_GUARD_MISSING  a managed node started without the boot guard
@@ -54,13 +54,15 @@ final class ServerWarnings {
         }
         return Optional.of(new ShardStatus.Finding(
                 "BOOT_GUARD_MISSING",
-                names(unguarded) + " started without the boot guard. A primary that restarts before its agent can"
-                        + " accept writes on stale data or overwrite its replicas. Add `"
+                names(unguarded) + " started without the boot guard. A primary that restarts while its agent is down can" + " accept writes on stale data or overwrite its replicas. Add `"
                         + BootGuard.arguments(ownRequiredReplicas(unguarded.get(0)))
                         + "` to the server's command line; it takes effect at the next restart."));
     }
 
-    /** The user's own min-replicas-to-write, which the guard must preserve. Under strict write safety the leader sets that value. */
+    /**
+     * Returns the operator's own {@code min-replicas-to-write}, which the boot guard must preserve. Returns 0 under
+     * strict write safety, where the leader sets that value.
+     */
     private int ownRequiredReplicas(NodeSight node) {
         boolean setByLeader = cluster.state()
                 .map()

@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * A shard and its diagnoses.
  *
- * @param shard as in the slot map
- * @param findings what the analysis says, most urgent first; empty when all is well
- * @param refusal why a client that writes to it would be refused or get no answer now; empty when it serves
- * @param maxLagBytes largest replication lag among its replicas in bytes; -1 when unknown
- * @param leaseMillis how long its primary may accept writes without a renewal
- * @param silenceMillis so long after the last heartbeat its primary is replaced when its host has fallen silent
+ * @param shard the shard, as in the slot map
+ * @param findings the diagnoses, most urgent first; empty if the shard is healthy
+ * @param refusal the reason why a client's write would currently fail or get no reply; empty if the shard is serving
+ * @param maxLagBytes the largest replication lag of its replicas, in bytes; -1 if unknown
+ * @param leaseMillis how long the primary may accept writes without renewing its lease
+ * @param silenceMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable
  */
 public record ShardStatus(
         Shard shard,
@@ -24,8 +24,8 @@ public record ShardStatus(
     /**
      * One diagnosis.
      *
-     * @param code stable code of the analysis table
-     * @param text one sentence
+     * @param code the stable reason code
+     * @param text a description for the operator
      */
     public record Finding(String code, String text) {}
 }

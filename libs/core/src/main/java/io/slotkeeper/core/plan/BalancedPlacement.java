@@ -10,14 +10,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Slot counts proportional to weights, with the fewest moves.
+ * Gives each shard a number of slots in proportion to its weight, and moves as few slots as possible.
  *
- * <pre>
- * 1 every shard gets the whole slots of its exact share
- * 2 the slots that are left go one by one to shards whose share is not whole: first to those that own more than their
- *   whole share now, since each of them then has one slot less to give; then by the larger fraction; then by shard id
- * 3 what a shard owns above its count goes to shards that are below theirs, see {@link SlotDealer}
- * </pre>
+ * <ol>
+ *   <li>Each shard gets its exact share, rounded down.
+ *   <li>The remaining slots go, one each, to shards whose share has a fraction. Shards that currently own more than
+ *       their rounded share come first, because each then gives up one slot less. Ties are broken by the larger
+ *       fraction, and then by shard id.
+ *   <li>The surplus of each shard goes to shards below their target count; see {@link SlotDealer}.
+ * </ol>
  */
 final class BalancedPlacement {
     private BalancedPlacement() {}
@@ -46,7 +47,9 @@ final class BalancedPlacement {
         return counts;
     }
 
-    /** Slot by slot to whoever has the fewest for its weight. */
+    /**
+     * Assigns the drained shard's slots one at a time, each to the shard with the fewest slots relative to its weight.
+     */
     static Ownership drain(Ownership current, String drained, ShardWeights weights) {
         SortedMap<String, Integer> counts = new TreeMap<>(ShardIdOrder.INSTANCE);
         current.shards().forEach((shard, slots) -> counts.put(shard, slots.size()));

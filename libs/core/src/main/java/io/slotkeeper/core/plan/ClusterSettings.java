@@ -1,10 +1,10 @@
 package io.slotkeeper.core.plan;
 
 /**
- * What the user wants the cluster to be. Fixed in the log when its shards are planned.
+ * The desired size of the cluster. It is fixed in the log once the shards are planned.
  *
- * @param shards 1 to 500
- * @param replicas replicas per shard, 0 to 5
+ * @param shards the number of shards, 1 to 500
+ * @param replicas the number of replicas per shard, 0 to 5
  */
 public record ClusterSettings(int shards, int replicas) {
     public ClusterSettings {
@@ -16,7 +16,7 @@ public record ClusterSettings(int shards, int replicas) {
         }
     }
 
-    /** Number of nodes that the cluster is formed of. */
+    /** Returns the number of nodes needed to form the cluster. */
     public int nodes() {
         return shards * (1 + replicas);
     }

@@ -8,22 +8,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts nodes by zone and by host, to take the next ones where there are few. For one plan. */
+/** Picks nodes from the least used zones and hosts, and counts the nodes picked so far. An instance serves one plan. */
 final class Crowding {
     private final int mostOnHost;
     private final Map<String, Integer> zones = new HashMap<>();
     private final Map<String, Integer> hosts = new HashMap<>();
 
     /**
-     * @param nodes that count from the beginning
-     * @param mostOnHost a host that has so many comes after all others
+     * @param nodes the nodes that are already placed
+     * @param mostOnHost a host with this many nodes is used only as a last resort
      */
     Crowding(Collection<Node> nodes, int mostOnHost) {
         this.mostOnHost = mostOnHost;
         nodes.forEach(this::add);
     }
 
-    /** Takes nodes out of a list, each from the zone, then the host, that has the fewest by then; of several the first. */
+    /**
+     * Removes {@code count} nodes from the list and returns them. Each pick prefers the zone, and then the host, with
+     * the fewest nodes so far. Ties go to the first node in the list.
+     */
     List<Node> take(int count, List<Node> from) {
         List<Node> taken = new ArrayList<>();
         while (taken.size() < count) {

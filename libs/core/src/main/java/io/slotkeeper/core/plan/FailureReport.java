@@ -16,39 +16,39 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What the loss of each zone and of each host would do to the shards, by where their nodes stand and which of them are
- * of use now. Pure.
+ * Predicts how the loss of each zone and each host would affect the shards, from the location and the current health of
+ * their nodes. Pure.
  *
- * @param losses zones first, then hosts, each in the order of names
+ * @param losses the zones first, then the hosts, each sorted by name
  */
 public record FailureReport(List<Loss> losses) {
     public FailureReport {
         losses = List.copyOf(losses);
     }
 
-    /** What is lost together. */
+    /** A failure domain: a group of nodes that fail together. */
     public enum Domain {
         ZONE,
         HOST;
 
-        /** The name in the interfaces. */
+        /** Returns the name used in the APIs. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** How a shard comes through. */
+    /** The effect of a loss on one shard. */
     public enum Effect {
-        /** No node of it is lost. */
+        /** The shard loses no node. */
         UNTOUCHED,
-        /** Replicas are lost, the primary serves on. */
+        /** The shard loses replicas, and its primary keeps serving. */
         LOSES_REPLICAS,
-        /** The primary is lost, or was down before, and a replica is left. */
+        /** The primary is lost or was already down, and a replica remains. */
         FAILS_OVER,
-        /** No node is left that is up and in sync. */
+        /** No remaining node is up and in sync. */
         LOST;
 
-        /** The name in the interfaces: {@code fails-over}. */
+        /** Returns the name used in the APIs, such as {@code fails-over}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -57,28 +57,28 @@ public record FailureReport(List<Loss> losses) {
     /**
      * The loss of one zone or host.
      *
-     * @param domain what it is
-     * @param name of the zone, or the host's address
-     * @param shards what it does to each shard
+     * @param domain zone or host
+     * @param name the name of the zone, or the address of the host
+     * @param shards the impact on each shard
      */
     public record Loss(Domain domain, String name, List<Impact> shards) {
         public Loss {
             shards = List.copyOf(shards);
         }
 
-        /** Whether every shard goes on. */
+        /** Returns whether every shard survives the loss. */
         public boolean isSurvived() {
             return shards.stream().noneMatch(impact -> impact.effect() == Effect.LOST);
         }
     }
 
     /**
-     * What a loss does to one shard.
+     * The impact of a loss on one shard.
      *
-     * @param shard shard id
-     * @param effect how it comes through
-     * @param left its nodes that are left, the primary first when it is among them
-     * @param down its nodes elsewhere that are down or out of sync already, so that they save nothing
+     * @param shard the shard id
+     * @param effect the effect on the shard
+     * @param left the surviving nodes that are in sync; the primary comes first if it is among them
+     * @param down the nodes outside the lost domain that cannot help, because they are already down or out of sync
      */
     public record Impact(String shard, Effect effect, List<Node> left, List<Node> down) {
         public Impact {
@@ -88,9 +88,9 @@ public record FailureReport(List<Loss> losses) {
     }
 
     /**
-     * The report for a slot map. Nodes without a zone count as in none.
+     * Creates the report for a slot map. Nodes with an empty zone belong to no zone.
      *
-     * @param inSync the nodes that are up, and hold what their shard has written
+     * @param inSync the nodes that are up and hold their shard's current data
      */
     public static FailureReport of(SlotMap map, Set<NodeId> inSync) {
         List<Loss> losses = new ArrayList<>();

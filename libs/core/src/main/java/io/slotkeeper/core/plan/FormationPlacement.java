@@ -12,18 +12,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses and places the nodes of a new cluster, or of one more shard. Pure and deterministic.
+ * Selects and groups the nodes of a new cluster or of an additional shard. Pure and deterministic.
  *
- * <pre>
- * 1 primaries are the nodes whose zone, then whose host, has the fewest primaries
- * 2 as many others are chosen as replicas are needed: from a host no more than there are shards, from all zones and hosts alike
- * 3 every shard in turn takes as replica the node that shares host, then zone, with the fewest of its nodes
- * 4 replicas are swapped between shards for as long as that lowers the number of shared hosts or zones
- * </pre>
+ * <ol>
+ *   <li>Each primary is picked from the zone, and then the host, with the fewest primaries.
+ *   <li>The replicas are picked evenly from all zones and hosts. If possible, a host provides no more nodes than there
+ *       are shards.
+ *   <li>The shards take turns. Each takes the replica that shares a host, and then a zone, with the fewest of its
+ *       nodes.
+ *   <li>Replicas are swapped between shards for as long as that reduces the number of shared hosts or zones.
+ * </ol>
  *
- * Of several nodes that are as good the first by agent name is taken. Where the agents' names already say which nodes belong
- * together ({@link NamedGroups}), they form the shards of a new cluster, unless more of them
- * would share a host or zone than by the steps above.
+ * <p>Ties go to the first node by agent name. If the agent names already define groups ({@link NamedGroups}), those
+ * groups become the shards of a new cluster, unless they share more hosts or zones than the result of these steps.
  */
 public final class FormationPlacement {
     private static final long SAME_HOST = 1_000_000;
@@ -34,7 +35,7 @@ public final class FormationPlacement {
     /**
      * Plans all shards of a new cluster.
      *
-     * @param nodes at least {@code settings.nodes()} nodes; those that are too many stay unused
+     * @param nodes at least {@code settings.nodes()} nodes; surplus nodes stay unused
      * @throws IllegalArgumentException if there are too few nodes
      */
     public static List<Shard> plan(ClusterSettings settings, Collection<Node> nodes) {
@@ -51,10 +52,10 @@ public final class FormationPlacement {
     }
 
     /**
-     * The nodes of one more shard, its primary first.
+     * Returns the nodes for an additional shard, primary first.
      *
      * @param spares at least {@code 1 + replicas} nodes
-     * @param present the shards that there are
+     * @param present the existing shards
      * @throws IllegalArgumentException if there are too few nodes
      */
     public static List<Node> oneMore(int replicas, Collection<Node> spares, Collection<Shard> present) {
@@ -71,7 +72,7 @@ public final class FormationPlacement {
 
     private static List<List<Node>> placed(ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries) {
         if (nodes.size() < settings.nodes()) {
-            throw new IllegalArgumentException(settings.nodes() + " nodes are needed, " + nodes.size() + " are there");
+            throw new IllegalArgumentException(settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
         }
         List<Node> unused = new ArrayList<>(nodes);
         List<Node> primaries = new Crowding(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused);
@@ -117,7 +118,9 @@ public final class FormationPlacement {
         return best;
     }
 
-    /** How much a node shares with others of a shard: hosts, then zones. */
+    /**
+     * Returns the cost of placing a node in a shard: each shared host weighs far more than any number of shared zones.
+     */
     static long closeness(Node node, List<Node> group) {
         return group.stream()
                 .filter(other -> !other.equals(node))

@@ -7,19 +7,23 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which nodes of a new cluster become one shard. Pure and deterministic. */
+/** How the nodes of a new cluster are grouped into shards. Pure and deterministic. */
 public enum Grouping {
-    /** Those that share the fewest hosts and zones: see {@link FormationPlacement}. */
+    /**
+     * Groups the nodes so that the members of a shard share as few hosts and zones as possible; see
+     * {@link FormationPlacement}.
+     */
     SPREAD,
     /**
-     * The agent {@code NAME-S-N} is node N of shard S, both from 0, wherever it is. For nodes that something else keeps apart and restarts
-     * by these groups, as Kubernetes does with the pods of a StatefulSet.
+     * Groups the nodes by name, regardless of their location: agent {@code NAME-S-N} is node N of shard S, both counted
+     * from 0. This suits nodes that another system spreads and restarts in these groups, as Kubernetes does with the
+     * pods of a StatefulSet.
      */
     NAMES;
 
     private static final Pattern NUMBERED = Pattern.compile(".+-(\\d{1,4})-(\\d{1,4})");
 
-    /** Whether the node of an agent can have a place in a new cluster of that size. */
+    /** Returns whether an agent's node can be part of a new cluster of that size. */
     public boolean admits(ClusterSettings settings, String agent) {
         if (this == SPREAD) {
             return true;
@@ -30,7 +34,7 @@ public enum Grouping {
                 && Integer.parseInt(name.group(2)) <= settings.replicas();
     }
 
-    /** All shards of a new cluster; absent while nodes are missing. */
+    /** Returns all shards of a new cluster, or empty while nodes are missing. */
     public Optional<List<Shard>> plan(ClusterSettings settings, List<Node> usable) {
         List<Node> nodes =
                 usable.stream().filter(node -> admits(settings, node.agent())).toList();

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One range for every shard, and every shard as many slots as before. The ranges stand in the order of the middles of what
- * the shards own now, so that much stays where it is; that is a rule of thumb, not the fewest moves.
+ * Gives each shard one contiguous range, with the same number of slots as before. The ranges are ordered by the mean of
+ * each shard's current slots, so that many slots stay in place. This heuristic does not guarantee the fewest moves.
  */
 final class MergedPlacement {
     private MergedPlacement() {}

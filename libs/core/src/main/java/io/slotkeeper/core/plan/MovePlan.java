@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What has to move, at most one move for every pair of shards.
+ * The slot migrations of a plan, at most one for each pair of shards.
  *
- * @param moves in the order of the sources' ids, then of the targets' ids
+ * @param moves the migrations, sorted by source id and then by target id
  */
 public record MovePlan(List<SlotMove> moves) {
     public MovePlan {
@@ -17,13 +17,13 @@ public record MovePlan(List<SlotMove> moves) {
     }
 
     /**
-     * The moves that turn one ownership into another.
+     * Returns the migrations that turn the current slot assignment into the desired one.
      *
-     * @param desired of the same slots
+     * @param desired an assignment of the same slots
      */
     public static MovePlan between(Ownership current, Ownership desired) {
         if (!current.covered().equals(desired.covered())) {
-            throw new IllegalArgumentException("the plan must neither lose nor invent slots");
+            throw new IllegalArgumentException("the current and the desired assignment must cover the same slots");
         }
         List<SlotMove> moves = new ArrayList<>();
         for (Map.Entry<String, SlotSet> from : current.shards().entrySet()) {
@@ -37,7 +37,7 @@ public record MovePlan(List<SlotMove> moves) {
         return new MovePlan(moves);
     }
 
-    /** Number of slots that move. */
+    /** Returns the number of slots that move. */
     public int slots() {
         return moves.stream().mapToInt(m -> m.slots().size()).sum();
     }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads from the names of agents which nodes were started to be one shard: those that differ in the number after the last
- * dash only, as {@code demo-shard-0-0} and {@code demo-shard-0-1} do. Pure and deterministic.
+ * Derives shards from agent names. Agents whose names differ only in the number after the last dash, such as
+ * {@code demo-shard-0-0} and {@code demo-shard-0-1}, belong to the same shard. Pure and deterministic.
  */
 final class NamedGroups {
     private static final Pattern NAME = Pattern.compile("(.+)-\\d+");
@@ -21,7 +21,8 @@ final class NamedGroups {
     private NamedGroups() {}
 
     /**
-     * The groups, the primary of each first; absent unless there are as many groups as shards, all of them of the right size.
+     * Returns the groups, each with its primary first. Returns empty unless there is exactly one group of the right
+     * size for each shard.
      */
     static Optional<List<List<Node>>> of(ClusterSettings settings, List<Node> nodes) {
         Map<String, List<Node>> byPrefix = new TreeMap<>(NaturalOrder.INSTANCE);
@@ -37,7 +38,7 @@ final class NamedGroups {
         return fit ? Optional.of(primariesSpread(byPrefix.values())) : Optional.empty();
     }
 
-    /** Of every group in turn the node becomes primary whose zone has the fewest primaries. */
+    /** Picks the primary of each group in turn, from the zone that has the fewest primaries so far. */
     private static List<List<Node>> primariesSpread(Iterable<List<Node>> groups) {
         Map<String, Integer> primaries = new HashMap<>();
         List<List<Node>> spread = new ArrayList<>();

@@ -2,7 +2,7 @@ package io.slotkeeper.core.plan;
 
 import java.util.Comparator;
 
-/** Orders names as people do where they end in numbers: a2 before a10. */
+/** Sorts names by the value of their trailing number, so that a2 comes before a10. */
 public final class NaturalOrder implements Comparator<String> {
     public static final NaturalOrder INSTANCE = new NaturalOrder();
 

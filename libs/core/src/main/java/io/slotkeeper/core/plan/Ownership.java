@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Which shard owns which slots, for planning; immutable.
+ * An assignment of slots to shards, used for planning. Immutable.
  *
- * @param shards slots by shard, in the order of shard ids; a shard may own none, no slot has two owners
+ * @param shards the slots of each shard, sorted by shard id. A shard may own no slots, and no slot has two owners
  */
 public record Ownership(SortedMap<String, SlotSet> shards) {
     public Ownership {
@@ -36,12 +36,12 @@ public record Ownership(SortedMap<String, SlotSet> shards) {
         return of(map.shards().stream().collect(Collectors.toMap(Shard::id, Shard::slots)));
     }
 
-    /** What a shard owns; empty for a shard that is not named. */
+    /** Returns the slots of a shard; empty for an unknown shard. */
     public SlotSet slots(String shard) {
         return shards.getOrDefault(shard, SlotSet.empty());
     }
 
-    /** All slots that have an owner. */
+    /** Returns all slots that have an owner. */
     public SlotSet covered() {
         return covered(shards);
     }

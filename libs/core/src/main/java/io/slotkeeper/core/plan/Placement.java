@@ -2,9 +2,9 @@ package io.slotkeeper.core.plan;
 
 import java.util.Locale;
 
-/** How slots are spread over shards. All ways are pure functions of their arguments. */
+/** The strategies for distributing slots over shards. Each strategy is a pure function. */
 public enum Placement {
-    /** Slot counts proportional to weights, off by at most one slot, with the fewest moves. */
+    /** Keeps each shard within one slot of its weighted share, and moves as few slots as possible. */
     BALANCED {
         @Override
         Ownership place(Ownership current, ShardWeights weights) {
@@ -16,7 +16,10 @@ public enum Placement {
             return BalancedPlacement.drain(current, shard, weights);
         }
     },
-    /** Consistent hashing with bounded load: the same shards always own the same slots, whatever was before. */
+    /**
+     * Uses consistent hashing with bounded load. The same shards always get the same slots, regardless of the previous
+     * assignment.
+     */
     RING {
         @Override
         Ownership place(Ownership current, ShardWeights weights) {
@@ -28,7 +31,10 @@ public enum Placement {
             return RingPlacement.drain(current, shard, weights);
         }
     },
-    /** As many slots as {@link #BALANCED}, and one range for every shard: it moves keys only to make the map short. */
+    /**
+     * Gives each shard as many slots as {@link #BALANCED}, but in one contiguous range. It moves additional keys only
+     * to keep the slot map short.
+     */
     MERGED {
         @Override
         Ownership place(Ownership current, ShardWeights weights) {
@@ -41,13 +47,15 @@ public enum Placement {
         }
     };
 
-    /** Who shall own the slots that have an owner now. */
+    /** Returns the desired assignment of all slots that currently have an owner. */
     abstract Ownership place(Ownership current, ShardWeights weights);
 
-    /** The same after all slots of one shard went to the others, which keep what they have. */
+    /**
+     * Returns the assignment after all slots of one shard have gone to the other shards, which keep their own slots.
+     */
     abstract Ownership drain(Ownership current, String shard, ShardWeights weights);
 
-    /** The name in settings and on screens. */
+    /** Returns the name used in settings and user output. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.plan;
 
-/** Why a plan cannot be made. The names are stable: they stand in the public interfaces. */
+/** The reason why no plan is possible. The names are stable, because they are part of the public APIs. */
 public enum PlanRefusal {
     UNKNOWN_SHARD,
     BAD_WEIGHT,

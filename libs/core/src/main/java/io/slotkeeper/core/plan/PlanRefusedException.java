@@ -1,6 +1,9 @@
 package io.slotkeeper.core.plan;
 
-/** A plan cannot be made from this input; nothing was changed. The message names the input, the rule and the remedy. */
+/**
+ * Thrown when no plan is possible for the input; nothing was changed. The message names the input, the violated rule
+ * and the remedy.
+ */
 public final class PlanRefusedException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +14,7 @@ public final class PlanRefusedException extends IllegalArgumentException {
         this.refusal = refusal;
     }
 
-    /** The stable code. */
+    /** Returns the stable reason code. */
     public PlanRefusal refusal() {
         return refusal;
     }

@@ -9,11 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Which shard needs a replica most, and which node suits it best. Pure and deterministic. */
+/** Selects the shard that needs a replica most, and the spare that suits a shard best. Pure and deterministic. */
 public final class ReplicaPlacement {
     private ReplicaPlacement() {}
 
-    /** The active shard with the fewest replicas; of several that for which the best spare is best, then the first. */
+    /**
+     * Returns the active shard with the fewest replicas. Ties go to the shard with the best-placed spare, and then to
+     * the first shard.
+     */
     public static Optional<Shard> neediest(SlotMap map, Collection<Node> spares) {
         return map.shards().stream()
                 .filter(shard -> shard.state() == ShardState.ACTIVE)
@@ -27,7 +30,10 @@ public final class ReplicaPlacement {
                 .orElse(0L);
     }
 
-    /** The node that shares hosts, then zones, with the fewest nodes of the shard; of several the first by agent name. */
+    /**
+     * Returns the spare that shares a host, and then a zone, with the fewest nodes of the shard. Ties go to the first
+     * spare by agent name.
+     */
     public static Optional<Node> best(Shard shard, Collection<Node> spares) {
         List<Node> group = shard.nodes().toList();
         return spares.stream()

@@ -12,16 +12,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Consistent hashing with virtual nodes and bounded load.
+ * Places slots by consistent hashing with virtual nodes and bounded load.
  *
- * <pre>
- * ring   slot n stands at n / 16384 of the circle; a shard of weight 1 has 128 points on it, hashed from its id
- * owner  going up from the slot, the shard of the first point that is not full; slots are placed in ascending order
- * full   a shard is full at 1.1 times its share, rounded up
- * </pre>
+ * <ul>
+ *   <li>Slot n lies at n / 16384 of the ring. A shard of weight 1 has 128 points on the ring, hashed from its id.
+ *   <li>Slots are placed in ascending order. Each slot goes to the shard of the next point on the ring, skipping full
+ *       shards.
+ *   <li>A shard is full at 1.1 times its share, rounded up.
+ * </ul>
  *
- * <p>Slots are not hashed, since keys already are: so a shard owns about as many ranges as it has points. More points make
- * loads and moves more even, and the map longer. {@code docs/placement.md} has the figures.
+ * <p>Slots are not hashed again, because they are already hashes of keys. A shard therefore owns about as many ranges
+ * as it has points. More points make the load and the migrations more even, but make the slot map longer.
+ * {@code docs/placement.md} has the measurements.
  */
 final class RingPlacement {
     static final int POINTS = 128;
@@ -49,7 +51,7 @@ final class RingPlacement {
         return new RingPlacement(weights, slots.size()).place(slots, nothing);
     }
 
-    /** Each slot goes to the next shard on the ring that is not full; nothing else moves. */
+    /** Assigns each slot of the drained shard to the next shard on the ring that is not full. No other slot moves. */
     static Ownership drain(Ownership current, String drained, ShardWeights weights) {
         SortedMap<String, Double> others = new TreeMap<>(weights.weights());
         others.put(drained, 0.0);
@@ -75,7 +77,10 @@ final class RingPlacement {
         return owner;
     }
 
-    /** Rooms add up to at least all slots, so one is found before the circle closes. */
+    /**
+     * Returns the next shard on the ring that has capacity. The capacities add up to at least the number of slots, so
+     * one turn is enough.
+     */
     private String ownerOf(int slot) {
         long position = slot * SLOT_STEP;
         Map.Entry<Long, String> point = ring.ceilingEntry(position);
@@ -95,17 +100,19 @@ final class RingPlacement {
         if (weight > MAX_WEIGHT) {
             throw new PlanRefusedException(
                     PlanRefusal.BAD_WEIGHT,
-                    "the weight of shard " + shard + " is " + weight + "; on the ring 1 is an ordinary shard and "
-                            + (int) MAX_WEIGHT + " the most; divide all weights by the same number");
+                    "the weight of shard " + shard + " is " + weight + "; with ring placement the normal weight is 1 and the maximum is " + (int) MAX_WEIGHT + "; divide all weights by the same number");
         }
         long points = weight == 0 ? 0 : Math.max(1, Math.round(weight * POINTS));
         for (int i = 0; i < points; i++) {
-            // Two shards on one point: the lower id keeps it, whoever came first.
+            // If two shards hash to the same point, the lower id wins, regardless of the insertion order.
             ring.merge(hash(shard + "#" + i), shard, (a, b) -> ShardIdOrder.INSTANCE.compare(a, b) <= 0 ? a : b);
         }
     }
 
-    /** FNV-1a, then the finisher of SplitMix64, since FNV alone leaves similar names close together; 0 or more. */
+    /**
+     * Returns a non-negative hash: FNV-1a followed by the SplitMix64 finalizer, because FNV alone maps similar names
+     * close together.
+     */
     private static long hash(String text) {
         long hash = 0xcbf29ce484222325L;
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {

@@ -10,9 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How much of the slots each shard shall own, in proportion. A shard with weight 0 shall own none.
+ * The relative share of the slots that each shard should own. A shard with weight 0 owns no slots.
  *
- * @param weights by shard, every shard of the plan; 0 or more, not all 0
+ * @param weights the weight of every shard in the plan. Each is 0 or more, and at least one is above 0
  */
 public record ShardWeights(SortedMap<String, Double> weights) {
     public ShardWeights {
@@ -26,9 +26,10 @@ public record ShardWeights(SortedMap<String, Double> weights) {
     }
 
     /**
-     * Some weights given, the others 1.
+     * Returns the weights of the shards, using 1 where no weight is given.
      *
-     * @throws PlanRefusedException if a weight names no shard, is negative or not a number, or if all are 0
+     * @throws PlanRefusedException if a weight is for an unknown shard, is negative or is not a number, or if all
+     *     weights are 0
      */
     public static ShardWeights of(Collection<String> shards, Map<String, Double> given) {
         SortedMap<String, Double> weights = new TreeMap<>(ShardIdOrder.INSTANCE);
@@ -54,17 +55,17 @@ public record ShardWeights(SortedMap<String, Double> weights) {
         return new PlanRefusedException(PlanRefusal.BAD_WEIGHT, text);
     }
 
-    /** The weight of a shard; 0 for one that is not named. */
+    /** Returns the weight of a shard; 0 for an unknown shard. */
     public double of(String shard) {
         return weights.getOrDefault(shard, 0.0);
     }
 
     /**
-     * A part of slots, exactly.
+     * A shard's exact share of the slots.
      *
-     * @param whole whole slots
-     * @param rest what is missing to the exact part, in fractions of a slot that are the same size for all shards; 0 when
-     *     nothing is
+     * @param whole the share, rounded down
+     * @param rest the numerator of the remaining fraction, whose denominator is the same for all shards; 0 if the share
+     *     is a whole number
      */
     record Share(int whole, BigInteger rest) {
         boolean isExact() {
@@ -72,7 +73,10 @@ public record ShardWeights(SortedMap<String, Double> weights) {
         }
     }
 
-    /** What falls to each shard when so many slots are dealt out. Binary fractions would round 4096 down to 4095. */
+    /**
+     * Returns each shard's share of that many slots. It uses integer arithmetic, because floating point could round
+     * 4096 down to 4095.
+     */
     SortedMap<String, Share> shares(int slots) {
         int scale = weights.values().stream()
                 .mapToInt(w -> Math.max(0, BigDecimal.valueOf(w).scale()))

@@ -15,22 +15,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Brings shards to given slot counts and keeps ranges long. No slot moves that need not.
+ * Redistributes slots so that each shard reaches its target count, while keeping ranges long. Only surplus slots move.
  *
- * <pre>
- * give   a shard above its count gives its shortest ranges whole, and cuts the last one at its upper end
- * take   a range goes to a shard below its count that owns a neighbouring slot, else to the one that lacks most; what is
- *        too long for it is cut, and the rest goes on
- * </pre>
+ * <ul>
+ *   <li>A shard above its target gives up its shortest ranges first. If only part of the last range is needed, it gives
+ *       up the upper part.
+ *   <li>Each of these ranges goes to a shard below its target that owns an adjacent slot, or else to the shard with the
+ *       largest deficit. If the range exceeds that deficit, it is split and the rest is assigned in the same way.
+ * </ul>
  */
 final class SlotDealer {
     private final SortedMap<String, SlotSet> owned;
     private final NavigableMap<String, Integer> lacking = new TreeMap<>(ShardIdOrder.INSTANCE);
 
     /**
-     * Starts from an ownership.
+     * Creates a redistribution that starts from the current assignment.
      *
-     * @param counts slots that each shard shall own; their sum is the number of slots owned now
+     * @param counts the target number of slots for each shard. The sum must equal the number of slots that are
+     *     currently owned
      */
     SlotDealer(Ownership current, SortedMap<String, Integer> counts) {
         owned = new TreeMap<>(current.shards());
@@ -75,7 +77,7 @@ final class SlotDealer {
         }
     }
 
-    /** Returns what is too long for the taker. */
+    /** Assigns as much of the range as its receiver needs, and returns the rest. */
     private Optional<SlotRange> takePart(SlotRange range) {
         Optional<String> below = taker(range.first() - 1);
         Optional<String> above = taker(range.last() + 1);
@@ -96,7 +98,7 @@ final class SlotDealer {
                         : new SlotRange(part.last() + 1, range.last()));
     }
 
-    /** The shard that owns this slot, if it is below its count. */
+    /** Returns the owner of the slot if that shard is below its target count. */
     private Optional<String> taker(int slot) {
         return slot < 0 || slot >= KeySlot.SLOTS
                 ? Optional.empty()

@@ -11,16 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The plans that move slots: from the slot map and a wish to moves. Every plan is a pure function of its arguments, and
- * every refusal a {@link PlanRefusedException} that names input, rule and remedy.
+ * Plans slot migrations from the slot map and a request. Every method is pure. A refusal is a
+ * {@link PlanRefusedException} that names the input, the violated rule and the remedy.
  */
 public final class SlotPlanner {
     private SlotPlanner() {}
 
     /**
-     * Spreads all slots anew.
+     * Plans the redistribution of all slots.
      *
-     * @param weights by shard, 1 for a shard that is not named
+     * @param weights the weight of each shard; a shard that is not listed has weight 1
      */
     public static MovePlan rebalance(SlotMap map, Placement placement, Map<String, Double> weights) {
         checkWhole(map);
@@ -38,9 +38,10 @@ public final class SlotPlanner {
     }
 
     /**
-     * Moves all slots of one shard to the others that can serve; those keep what they have.
+     * Plans the migration of all slots of one shard to the other shards that can serve them. Those shards keep their
+     * own slots.
      *
-     * @param weights of the others, 1 for a shard that is not named
+     * @param weights the weights of the other shards; a shard that is not listed has weight 1
      */
     public static MovePlan drain(SlotMap map, String shard, Placement placement, Map<String, Double> weights) {
         Shard leaving = find(map, shard);
@@ -50,7 +51,7 @@ public final class SlotPlanner {
         return reassign(map, shard, placement, weights);
     }
 
-    /** As {@link #drain}, for a shard that is lost: its slots go to shards that are not, without their keys. */
+    /** Like {@link #drain}, but for a lost shard: its slots go to the surviving shards without their keys. */
     public static MovePlan reassign(SlotMap map, String shard, Placement placement, Map<String, Double> weights) {
         find(map, shard);
         Ownership current = Ownership.of(map);
@@ -61,16 +62,15 @@ public final class SlotPlanner {
         if (others.values().stream().allMatch(w -> w == 0)) {
             throw new PlanRefusedException(
                     PlanRefusal.LAST_SHARD,
-                    "no other shard can take the slots of shard " + shard
-                            + "; add a shard, or give another one a weight above 0, first");
+                    "no other shard can take the slots of shard " + shard + "; first add a shard, or give another shard a weight above 0");
         }
         return MovePlan.between(current, placement.drain(current, shard, new ShardWeights(others)));
     }
 
     /**
-     * Moves given slots to a shard. Those that it owns already stay.
+     * Plans the migration of the given slots to a shard. Slots that the shard already owns stay in place.
      *
-     * @param from the shard that must own all of the slots; empty for whoever owns them
+     * @param from the shard that must own all of the slots; empty to accept any owner
      */
     public static MovePlan move(SlotMap map, SlotSet slots, Optional<String> from, String to) {
         checkMovable(find(map, to));
@@ -93,7 +93,7 @@ public final class SlotPlanner {
         return map.shard(id).orElseThrow(() -> new PlanRefusedException(PlanRefusal.UNKNOWN_SHARD, map.noShard(id)));
     }
 
-    /** Lost, and its slots went to others: there is nothing left to move. */
+    /** Returns whether the shard is lost and its slots were already reassigned, so that nothing is left to move. */
     private static boolean isBereft(Shard shard) {
         return shard.state() == ShardState.LOST && shard.slots().isEmpty();
     }
@@ -102,8 +102,7 @@ public final class SlotPlanner {
         if (shard.state() == ShardState.LOST) {
             throw new PlanRefusedException(
                     PlanRefusal.SHARD_LOST,
-                    "shard " + shard.id() + " is lost, so its keys can neither be moved nor joined by others;"
-                            + " bring one of its nodes back first");
+                    "shard " + shard.id() + " is lost, so keys cannot be moved from it or to it;" + " bring one of its nodes back first");
         }
         if (shard.state() == ShardState.FORMING) {
             throw new PlanRefusedException(
@@ -121,8 +120,7 @@ public final class SlotPlanner {
         if (!missing.isEmpty()) {
             throw new PlanRefusedException(
                     PlanRefusal.SLOTS_WITHOUT_OWNER,
-                    missing.size() + " of " + KeySlot.SLOTS + " slots have no owner (" + missing
-                            + "); give them one first");
+                    missing.size() + " of " + KeySlot.SLOTS + " slots have no owner (" + missing + "); assign them to a shard first");
         }
     }
 
@@ -132,8 +130,8 @@ public final class SlotPlanner {
             throw new PlanRefusedException(
                     PlanRefusal.SLOT_NOT_OWNED,
                     slots.isEmpty()
-                            ? "no slot is named; name slots or ranges, like 7 or 0-5460"
-                            : "slots " + others + " are not owned by " + owner + "; name slots that are");
+                            ? "no slots were given; specify slots or ranges, such as 7 or 0-5460"
+                            : "slots " + others + " are not owned by " + owner + "; specify only slots that are");
         }
     }
 }

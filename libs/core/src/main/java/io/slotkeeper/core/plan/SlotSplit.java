@@ -10,9 +10,9 @@ public final class SlotSplit {
     private SlotSplit() {}
 
     /**
-     * The ranges in ascending order; together they cover every slot once.
+     * Returns the ranges in ascending order. Together they cover every slot exactly once.
      *
-     * @param parts 1 to 16384
+     * @param parts the number of ranges, 1 to 16384
      */
     public static List<SlotRange> even(int parts) {
         if (parts < 1 || parts > KeySlot.SLOTS) {

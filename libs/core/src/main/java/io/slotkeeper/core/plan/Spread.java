@@ -7,13 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How slots are spread where a plan may choose.
+ * The rule for distributing slots when a plan can choose the target shards.
  *
- * @param placement by which rule
- * @param weights by shard, 1 for a shard that is not named
+ * @param placement the placement strategy
+ * @param weights the weight of each shard; a shard that is not listed has weight 1
  */
 public record Spread(Placement placement, SortedMap<String, Double> weights) {
-    /** The same for all shards. */
+    /** Balanced placement with equal weights. */
     public static final Spread EVEN = new Spread(Placement.BALANCED, Map.of());
 
     public Spread {

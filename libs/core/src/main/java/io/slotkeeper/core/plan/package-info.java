@@ -1,6 +1,5 @@
 /**
- * Plans, pure and deterministic: who gets which slots, and which node belongs into which shard.
- * {@link io.slotkeeper.core.plan.SlotPlanner} makes the plans of slots, {@link io.slotkeeper.core.plan.FormationPlacement}
- * places the nodes of a new cluster or shard.
+ * Pure, deterministic planners that assign slots and nodes to shards. {@link io.slotkeeper.core.plan.SlotPlanner} plans
+ * slot migrations, and {@link io.slotkeeper.core.plan.FormationPlacement} selects the nodes of a new cluster or shard.
  */
 package io.slotkeeper.core.plan;

@@ -39,9 +39,9 @@ public enum Presence {
 
     /** Reads the value from the stats of a reply; absent if the agent did not report it. */
     public static Optional<Presence> told(Map<String, Long> figures) {
-        Long told = figures.get(FIGURE);
+        Long reported = figures.get(FIGURE);
         return Arrays.stream(values())
-                .filter(presence -> told != null && presence.number == told)
+                .filter(presence -> reported != null && presence.number == reported)
                 .findFirst();
     }
 
