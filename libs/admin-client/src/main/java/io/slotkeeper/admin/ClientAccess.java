@@ -10,36 +10,36 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * What a client shows the coordinators, and whose certificates it trusts. Never printed.
+ * The API token and trusted CAs of a client. The token is never printed.
  *
- * @param token sent with every request
- * @param trust for {@code https}; without it the authorities that Java knows
+ * @param token the token sent with every request
+ * @param trust the TLS context for {@code https}; empty for Java's trust store
  */
 public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
-    /** Where the token may stand when it is in no file. */
+    /** The environment variable that holds the token if no file is given. */
     public static final String VARIABLE = "SLOTKEEPER_API_TOKEN";
 
-    /** Without a token. */
+    /** No token, and Java's trust store. */
     public static final ClientAccess NONE = new ClientAccess(Optional.empty(), Optional.empty());
 
     /**
-     * Reads the files.
+     * Reads the token and the CA certificates.
      *
      * @param tokenFile may be null
-     * @param variable the value of {@link #VARIABLE}, may be null
-     * @param authorities PEM file, may be null
-     * @throws CommandFailure if a file is missing or of another kind
+     * @param variable the value of {@link #VARIABLE}; may be null
+     * @param authorities the PEM file with the CA certificates; may be null
+     * @throws CommandFailure if a file is missing or of the wrong type
      */
     public static ClientAccess read(Path tokenFile, String variable, Path authorities) {
         Optional<String> token = SecretFile.read("token", "--api-token-file", tokenFile, variable)
                 .map(String::strip);
         if (token.filter(text -> !text.chars().allMatch(each -> each > ' ' && each <= '~'))
                 .isPresent()) {
-            // The HTTP client would complain, and quote it.
+            // Otherwise the HTTP client would reject the header and quote the token in its error.
             throw new CommandFailure(
                     ExitCode.USAGE,
                     (tokenFile == null ? VARIABLE : "The token file " + tokenFile)
-                            + " must hold one token, and nothing else.");
+                            + " must contain exactly one token.");
         }
         return new ClientAccess(token, Optional.ofNullable(authorities).map(ClientAccess::trusting));
     }
@@ -52,7 +52,7 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
                     ExitCode.USAGE,
                     "--api-ca-file " + authorities + " cannot be used ("
                             + e.getClass().getSimpleName() + ": " + e.getMessage()
-                            + "). It must hold certificates in PEM format.",
+                            + "). It must contain certificates in PEM format.",
                     e);
         }
     }

@@ -23,9 +23,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Asks the coordinators over REST, one after the other until one answers. Reads are tried at every one. A change is
- * tried at the next one only when the last certainly did not get it; otherwise the outcome is unknown, and the user
- * must look before repeating. Methods block; thread-safe.
+ * A blocking REST client that tries the coordinators in turn until one responds. Thread-safe.
+ *
+ * <p>A read is retried on every coordinator. A write is retried on the next coordinator only if the previous one
+ * certainly did not carry it out. Otherwise its outcome is unknown, and the user must check the history before
+ * retrying.
  */
 public final class CoordinatorClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -40,12 +42,12 @@ public final class CoordinatorClient {
     /** Coordinators whose last request failed. They are tried last, because a vanished host costs a whole timeout each time. */
     private final Set<URI> unreachable;
 
-    /** For these base addresses, in the order in which they are tried; at least one. */
+    /** Creates a client for one or more base URLs, which are tried in the given order. */
     public CoordinatorClient(List<URI> coordinators) {
         this(coordinators, ClientAccess.NONE);
     }
 
-    /** The same, for coordinators that want a token or speak TLS. */
+    /** Creates a client for coordinators that require a token or use TLS. */
     public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
         this(coordinators, access, connections(coordinators, access), ConcurrentHashMap.newKeySet());
     }
@@ -69,19 +71,19 @@ public final class CoordinatorClient {
         return plain ? Optional.of(new NoTls()) : access.trust();
     }
 
-    /** One client for each coordinator, which asks no other. */
+    /** Returns one client per coordinator. Each contacts only its own coordinator. */
     public List<CoordinatorClient> each() {
         return coordinators.stream()
                 .map(coordinator -> new CoordinatorClient(List.of(coordinator), access, http, unreachable))
                 .toList();
     }
 
-    /** The base addresses. */
+    /** Returns the base URLs. */
     public List<URI> coordinators() {
         return coordinators;
     }
 
-    /** The same for the library that follows the stream. */
+    /** Returns the same URLs and credentials in the form that the client library's stream needs. */
     Coordinators forStream() {
         Coordinators named = Coordinators.at(coordinators);
         Coordinators known = access.token().map(named::withToken).orElse(named);
@@ -93,32 +95,32 @@ public final class CoordinatorClient {
     }
 
     /**
-     * Reads.
+     * Sends a GET request and returns the response body.
      *
-     * @param path with query, beginning with a slash
-     * @throws ProblemException if a coordinator refused
-     * @throws CommandFailure if none could be reached
+     * @param path the path and query, starting with a slash
+     * @throws ProblemException if a coordinator refused the request
+     * @throws CommandFailure if no coordinator is reachable
      */
     public String get(String path) {
         return send(new Call("GET", path, "", READ_TIMEOUT));
     }
 
     /**
-     * Changes something.
+     * Sends a POST request and returns the response body.
      *
-     * @param body JSON
-     * @param timeout for the whole answer
-     * @throws ProblemException if a coordinator refused
-     * @throws CommandFailure if none could be reached, or the outcome is unknown
+     * @param body the JSON request body
+     * @param timeout the timeout for the whole response
+     * @throws ProblemException if a coordinator refused the request
+     * @throws CommandFailure if no coordinator is reachable, or the outcome is unknown
      */
     public String post(String path, String body, Duration timeout) {
         return send(new Call("POST", path, body, timeout));
     }
 
     /**
-     * Ends something. As {@link #post}, without a body.
+     * Sends a DELETE request. Behaves like {@link #post}, without a body.
      *
-     * @param timeout for the whole answer
+     * @param timeout the timeout for the whole response
      */
     public String delete(String path, Duration timeout) {
         return send(new Call("DELETE", path, "", timeout));
@@ -131,7 +133,7 @@ public final class CoordinatorClient {
             try {
                 return sendTo(coordinator, call);
             } catch (ProblemException e) {
-                // 503: this one has no leader to ask and did nothing, another one may be on the leader's side.
+                // A 503 means that this coordinator has no leader and did nothing. Another one may reach the leader.
                 if (e.status() != UNAVAILABLE) {
                     throw e;
                 }
@@ -164,7 +166,7 @@ public final class CoordinatorClient {
         }
     }
 
-    /** Throws IOException only when the call may be tried elsewhere. */
+    /** Sends the call to one coordinator. Throws {@code IOException} only if the call is safe to retry on another. */
     private String sendTo(URI coordinator, Call call) throws IOException {
         try {
             var response = exchange(coordinator, call);
@@ -182,9 +184,7 @@ public final class CoordinatorClient {
             }
             throw new CommandFailure(
                     ExitCode.OUTCOME_UNKNOWN,
-                    "The request was sent to " + coordinator + ", but the answer did not come ("
-                            + Reachability.reason(e)
-                            + "). It may have been carried out: look at `slotkeeper history` before repeating it.",
+                    "The request was sent to " + coordinator + ", but no response arrived (" + Reachability.reason(e) + "). It may have been carried out; check `slotkeeper history` before retrying.",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

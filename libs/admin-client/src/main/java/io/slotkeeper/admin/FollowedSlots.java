@@ -18,11 +18,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Follows the slot map for a command: the client library's stream on the calling thread. An address that was wrong from the start ends it;
- * what fails later is tried again for ever. Used by one thread.
+ * Follows the slot map stream for a command, and delivers its frames on the calling thread. It fails if no coordinator
+ * is reachable at the start, and reconnects indefinitely after later failures. Not thread-safe.
  */
 public final class FollowedSlots {
-    /** Frames that wait for a slow terminal; then the sender waits. */
+    /** The number of frames buffered for a slow terminal. When the buffer is full, the stream blocks. */
     private static final int CAPACITY = 1000;
 
     private static final long POLL_MILLIS = 500;
@@ -34,7 +34,7 @@ public final class FollowedSlots {
     private long version;
     private boolean everConnected;
 
-    /** What the library tells, in the order in which it happened; each is done by the calling thread. */
+    /** Queues the stream's callbacks in order, so that the calling thread runs them. */
     private record News(BlockingQueue<Runnable> queue, FollowedSlots reader, BiConsumer<JsonNode, String> frames)
             implements io.slotkeeper.client.SlotStream.Listener {
         @Override
@@ -63,10 +63,10 @@ public final class FollowedSlots {
     }
 
     /**
-     * Nothing is connected yet.
+     * Creates a follower without connecting.
      *
-     * @param since version after which changes are wanted; -1 for a snapshot first
-     * @param notices gets sentences about lost and regained connections
+     * @param since the version after which to deliver changes; -1 to start with a snapshot
+     * @param notices receives messages about lost and restored connections
      */
     public FollowedSlots(CoordinatorClient client, long since, Consumer<String> notices) {
         this.client = client;
@@ -75,11 +75,12 @@ public final class FollowedSlots {
     }
 
     /**
-     * Calls back with every frame, parsed and as it came, until told to stop. Blocks.
+     * Passes every frame to the callback, both parsed and as raw text, until stopped. Blocks.
      *
-     * @param frames runs on the calling thread
-     * @param stopped asked after every frame and twice a second
-     * @throws CommandFailure if no coordinator answers at the very first attempt, or one of them never will
+     * @param frames the callback, which runs on the calling thread
+     * @param stopped checked after every frame and twice per second
+     * @throws CommandFailure if no coordinator responds to the first attempt, the token is rejected, or an address is
+     *     not a coordinator
      */
     public void follow(BiConsumer<JsonNode, String> frames, BooleanSupplier stopped) {
         BlockingQueue<Runnable> news = new LinkedBlockingQueue<>(CAPACITY);
@@ -104,7 +105,7 @@ public final class FollowedSlots {
         try {
             frames.accept(JSON.readTree(frame.text()), frame.text());
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the library has read it already", e);
+            throw new IllegalStateException("the client library delivered a frame that is not valid JSON", e);
         }
     }
 
@@ -114,8 +115,7 @@ public final class FollowedSlots {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "Coordinator " + trouble.coordinator()
-                                + " wants a token that it knows. Name a file that holds one by"
-                                + " --api-token-file, or set " + ClientAccess.VARIABLE + ".");
+                                + " requires a valid API token. Use --api-token-file, or set " + ClientAccess.VARIABLE + ".");
             case NOT_A_COORDINATOR ->
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -123,7 +123,7 @@ public final class FollowedSlots {
                                 + ". Check that --coordinator names a Slotkeeper coordinator.");
             case ENDED, OTHER_CLUSTER ->
                 notices.accept(
-                        trouble.coordinator() + ": " + trouble.text() + "; reconnecting since version " + version);
+                        trouble.coordinator() + ": " + trouble.text() + "; reconnecting from version " + version);
             case UNREACHABLE -> failures.add(trouble);
         }
         if (!everConnected && failures.size() >= client.coordinators().size()) {

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether a coordinator sees every node in order and every shard whole. */
+/** Checks whether a coordinator's status shows every node and every shard as healthy. */
 public final class Health {
     private Health() {}
 
     /**
-     * The first thing that is not well, as a clause.
+     * Returns the first health problem, as a clause.
      *
-     * @param status the answer to {@code GET /v1/status}
-     * @return empty when all is well
+     * @param status the response of {@code GET /v1/status}
+     * @return the problem; empty if the cluster is healthy
      */
     public static Optional<String> complaint(JsonNode status) {
         if (!status.hasNonNull("leader")) {
@@ -34,7 +34,7 @@ public final class Health {
     private static Optional<String> ofNode(JsonNode node) {
         String name = "node " + Json.text(node.path("agent"));
         if (!node.path("agentAlive").asBoolean()) {
-            return Optional.of("the agent of " + name + " is not heard");
+            return Optional.of("the agent of " + name + " has stopped sending heartbeats");
         }
         if (!Json.text(node.path("process")).equals("up")) {
             return Optional.of("the process of " + name + " is " + Json.text(node.path("process")));

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Reads the coordinator's answers. Missing fields read as empty: an older coordinator may not send them. */
+/**
+ * Helpers for the coordinator's JSON responses. Missing fields read as empty, because an older coordinator may not send
+ * them.
+ */
 public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int SHORT_ID = 8;
@@ -18,9 +21,9 @@ public final class Json {
     private Json() {}
 
     /**
-     * An answer as a tree.
+     * Parses a response.
      *
-     * @throws CommandFailure if it is not JSON
+     * @throws CommandFailure if the response is not JSON
      */
     public static JsonNode parse(String body) {
         try {
@@ -28,42 +31,45 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The answer is not JSON. Check that --coordinator names a Slotkeeper coordinator.",
+                    "The response is not JSON. Check that --coordinator points to a Slotkeeper coordinator.",
                     e);
         }
     }
 
-    /** A JSON object of texts and numbers. */
+    /** Serializes maps, lists, strings and numbers as JSON. */
     public static String write(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not to be written as JSON: " + value.getClass(), e);
+            throw new IllegalArgumentException("cannot serialize as JSON: " + value.getClass(), e);
         }
     }
 
-    /** The elements of an array; none when it is missing. */
+    /** Returns the elements of an array; empty if the array is missing. */
     public static Stream<JsonNode> elements(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    /** A text, number or truth value as text, control characters as {@code ?}; empty when missing or null. */
+    /**
+     * Returns a string, number or boolean as text, with control characters replaced by {@code ?}. Returns an empty
+     * string for a missing or null value.
+     */
     public static String text(JsonNode node) {
         return node.asText("").replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** {@code host:port} of a node; {@code -} when there is none. */
+    /** Returns the {@code host:port} of a node, or {@code -} if there is no node. */
     public static String address(JsonNode node) {
         return node.hasNonNull("host") ? text(node.get("host")) + ":" + text(node.path("port")) : "-";
     }
 
-    /** The first digits of a node id. */
+    /** Returns the first eight characters of a node's ID. */
     public static String shortId(JsonNode node) {
         String id = text(node.path("id"));
         return id.substring(0, Math.min(SHORT_ID, id.length()));
     }
 
-    /** Ranges as {@code 0-5460 7000}. */
+    /** Formats slot ranges as {@code 0-5460 7000}. */
     public static String slots(JsonNode ranges) {
         List<String> parts = new ArrayList<>();
         elements(ranges).forEach(range -> {
@@ -74,7 +80,7 @@ public final class Json {
         return String.join(" ", parts);
     }
 
-    /** How many slots the ranges hold. */
+    /** Returns the number of slots in the ranges. */
     public static int slotCount(JsonNode ranges) {
         return elements(ranges)
                 .mapToInt(range -> range.path(1).asInt() - range.path(0).asInt() + 1)

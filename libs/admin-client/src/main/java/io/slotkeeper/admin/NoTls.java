@@ -12,8 +12,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * A context that makes no connection, for an {@code HttpClient} of plain addresses. Given none, that would try every cipher and read all
- * authorities of the system first.
+ * An {@code SSLContext} that cannot create connections, for an {@code HttpClient} that uses only {@code http} URLs.
+ * Without it, the client would first probe every cipher and load all CA certificates of the system.
  */
 final class NoTls extends SSLContext {
     NoTls() {
@@ -67,7 +67,7 @@ final class NoTls extends SSLContext {
         }
 
         private static UnsupportedOperationException refusal() {
-            return new UnsupportedOperationException("this client was made for http addresses only");
+            return new UnsupportedOperationException("this client supports only http URLs");
         }
     }
 }

@@ -8,7 +8,7 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.net.URI;
 
-/** A coordinator refused; carries its RFC 9457 problem document. */
+/** Thrown when a coordinator refuses a request. Carries the RFC 9457 problem document. */
 public final class ProblemException extends CommandFailure {
     private static final long serialVersionUID = 1L;
     private static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
@@ -26,13 +26,13 @@ public final class ProblemException extends CommandFailure {
         this.body = body;
     }
 
-    /** From an answer that is not a success. */
+    /** Creates an exception from a response with a status other than 2xx. */
     static ProblemException of(URI coordinator, int status, String body) {
         JsonNode problem = parse(body);
         String code = problem.path("code").asText("");
         String text = problem.path("detail").asText(problem.path("title").asText(""));
         if (text.isEmpty()) {
-            text = coordinator + " answered with status " + status
+            text = coordinator + " responded with status " + status
                     + " and no explanation. Check that a Slotkeeper coordinator listens there.";
         }
         boolean unknown = code.equals(OUTCOME_UNKNOWN);
@@ -44,27 +44,27 @@ public final class ProblemException extends CommandFailure {
             JsonNode node = new ObjectMapper().readTree(body);
             return node == null ? MissingNode.getInstance() : node;
         } catch (JsonProcessingException e) {
-            // Not a problem document, so not from a coordinator: the caller says so.
+            // This is not a problem document, so the server is not a coordinator. The caller reports that.
             return MissingNode.getInstance();
         }
     }
 
-    /** The name of the reason, as in docs/protocol.md; empty when none was given. */
+    /** Returns the reason code (see docs/protocol.md); empty if the response has none. */
     public String code() {
         return code;
     }
 
-    /** The reason for people, one clause. */
+    /** Returns the human-readable reason, as one clause. */
     public String detail() {
         return detail;
     }
 
-    /** The HTTP status. */
+    /** Returns the HTTP status. */
     public int status() {
         return status;
     }
 
-    /** The answer as it came. */
+    /** Returns the raw response body. */
     public String body() {
         return body;
     }

@@ -7,9 +7,9 @@ import java.net.http.HttpTimeoutException;
 import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Texts about coordinators that do not answer. */
+/** Builds the error messages for unreachable coordinators. */
 final class Reachability {
-    /** How Java says that a connection was closed in place of an answer. */
+    /** The JDK's message for a connection that was closed without a response. */
     private static final String NO_HTTP = "header parser received no bytes";
 
     private Reachability() {}
@@ -18,7 +18,7 @@ final class Reachability {
         return new CommandFailure(
                 ExitCode.UNREACHABLE,
                 "No coordinator can be reached: " + String.join(", ", failures)
-                        + ". Start one, or name the right address with --coordinator http://HOST:PORT.");
+                        + ". Start one, or specify the right address with --coordinator http://HOST:PORT.");
     }
 
     static String reason(Throwable failure) {
@@ -26,14 +26,14 @@ final class Reachability {
             return "timed out";
         }
         if (failure instanceof SSLHandshakeException) {
-            return "no TLS with it: " + failure.getMessage() + "; --api-ca-file names who signed its certificate";
+            return "TLS handshake failed: " + failure.getMessage() + "; specify its CA with --api-ca-file";
         }
         if (failure instanceof ConnectException) {
             String text = failure.getMessage();
             return text == null ? "connection refused" : text;
         }
         if (failure.getMessage() != null && failure.getMessage().contains(NO_HTTP)) {
-            return "does not answer in HTTP; if it speaks TLS, write https://";
+            return "no HTTP response; if it uses TLS, use https://";
         }
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }

@@ -4,11 +4,11 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Builds the addresses of the REST interface. */
+/** Builds the URLs of the REST API. */
 public final class RestPaths {
     private RestPaths() {}
 
-    /** One segment of a path, escaped. */
+    /** Escapes one path segment. */
     public static String segment(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -1,24 +1,24 @@
 package io.slotkeeper.commandline;
 
-/** A command ends without having done what was asked; the text is for the user and names input, rule and remedy. */
+/** Thrown when a command fails. The message is shown to the user, and names the input, the problem and the fix. */
 public class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode exitCode;
 
-    /** With the code that the process is to end with. */
+    /** Creates a failure with the exit code for the process. */
     public CommandFailure(ExitCode exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
     }
 
-    /** As above, with the failure underneath. */
+    /** Creates a failure with the exit code for the process and a cause. */
     public CommandFailure(ExitCode exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
     }
 
-    /** What the process ends with. */
+    /** Returns the exit code for the process. */
     public ExitCode exitCode() {
         return exitCode;
     }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations as people write them: {@code 500ms}, {@code 3s}, {@code 2m}, {@code 0}; at most one day. */
+/** Parses a duration of at most one day, such as {@code 500ms}, {@code 3s}, {@code 2m} or {@code 0}. */
 public class DurationConverter implements ITypeConverter<Duration> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h)|0+");
 
@@ -26,7 +26,7 @@ public class DurationConverter implements ITypeConverter<Duration> {
         Matcher matcher = FORM.matcher(value.strip());
         if (!matcher.matches()) {
             throw new TypeConversionException(
-                    "'" + value + "' is not a duration: write a whole number and ms, s, m or h, for example 3s");
+                    "'" + value + "' is not a duration: use a whole number with ms, s, m or h, for example 3s");
         }
         Duration duration =
                 matcher.group(1) == null ? Duration.ZERO : duration(Long.parseLong(matcher.group(1)), matcher.group(2));
@@ -45,7 +45,7 @@ public class DurationConverter implements ITypeConverter<Duration> {
         };
     }
 
-    /** At most one hour. */
+    /** Accepts at most one hour. */
     public static final class UpToAnHour extends DurationConverter {
         /** For picocli. */
         public UpToAnHour() {

@@ -1,25 +1,25 @@
 package io.slotkeeper.commandline;
 
-/** The exit codes of every command; stable, documented in docs/cli.md. */
+/** The exit codes of all commands. They are stable, and documented in docs/cli.md. */
 public enum ExitCode {
-    /** Done. */
-    OK(0, "done"),
-    /** Refused or failed; nothing changed unless the message says so. */
-    FAILED(1, "refused or failed; the message names the reason"),
-    /** The command line, a setting or the configuration file is wrong. */
-    USAGE(2, "wrong command line, setting or configuration file"),
-    /** None of the coordinators answers. */
+    /** The command succeeded. */
+    OK(0, "success"),
+    /** The command was refused or failed. Nothing has changed unless the message says so. */
+    FAILED(1, "refused or failed; the message gives the reason"),
+    /** The command line, a setting or the configuration file is invalid. */
+    USAGE(2, "invalid command line, setting or configuration file"),
+    /** No coordinator responds. */
     UNREACHABLE(3, "no coordinator can be reached"),
-    /** The request was sent, and what became of it is not known. */
-    OUTCOME_UNKNOWN(4, "outcome unknown: read the status before repeating it"),
-    /** A drill's fault held writes up for longer than its bound, or lost what it must not lose. */
-    BOUND_BROKEN(5, "a drilled fault broke its bound"),
-    /** A defect of this program. */
+    /** The request was sent, but its outcome is unknown. */
+    OUTCOME_UNKNOWN(4, "outcome unknown; check the status before retrying"),
+    /** A drill's fault caused a longer write outage than its bound, or lost writes that it must not lose. */
+    BOUND_BROKEN(5, "a drill exceeded its bound for write outage or data loss"),
+    /** A bug in this program. */
     INTERNAL(70, "internal error; please report it"),
-    /** Ended by SIGINT. */
-    INTERRUPTED(130, "ended by Ctrl-C (SIGINT): servers that it ran have stopped, operations go on"),
-    /** Ended by SIGTERM. */
-    TERMINATED(143, "ended by SIGTERM: servers that it ran have stopped, operations go on");
+    /** Stopped by SIGINT. */
+    INTERRUPTED(130, "stopped by Ctrl-C (SIGINT); the command's servers have stopped, operations continue"),
+    /** Stopped by SIGTERM. */
+    TERMINATED(143, "stopped by SIGTERM; the command's servers have stopped, operations continue");
 
     private final int code;
     private final String text;
@@ -29,12 +29,12 @@ public enum ExitCode {
         this.text = text;
     }
 
-    /** What the process returns to its parent. */
+    /** Returns the numeric exit status. */
     public int code() {
         return code;
     }
 
-    /** One phrase for the help. */
+    /** Returns the description for the help. */
     public String text() {
         return text;
     }

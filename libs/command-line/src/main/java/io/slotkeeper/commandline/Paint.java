@@ -4,11 +4,11 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.IStyle;
 import picocli.CommandLine.Help.Ansi.Style;
 
-/** Puts colours around texts. Does not interpret markup inside them. */
+/** Wraps text in ANSI colour codes. Markup inside the text is not interpreted. */
 public final class Paint {
     private Paint() {}
 
-    /** The text, coloured when {@code ansi} is on. */
+    /** Returns the text, coloured if {@code ansi} is enabled. */
     public static String apply(Ansi ansi, io.slotkeeper.commandline.Style style, String text) {
         if (!ansi.enabled() || style.markup().isEmpty() || text.isEmpty()) {
             return text;

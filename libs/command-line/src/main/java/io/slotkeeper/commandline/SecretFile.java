@@ -7,19 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Secrets stand in files of one line or in the environment, never on a command line. */
+/** Reads secrets from single-line files or from the environment. Secrets are never passed on a command line. */
 public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * Reads a secret from its file, or from the environment when there is no file.
+     * Reads a secret from its file, or from the environment if there is no file.
      *
-     * @param what it is, such as {@code password}
-     * @param flag that names the file
+     * @param what the kind of secret for error messages, such as {@code password}
+     * @param flag the flag that names the file
      * @param file may be null
-     * @param variable the value of the environment variable, may be null
-     * @return empty without both
-     * @throws CommandFailure if the file is missing, unreadable, empty or longer; never says what it holds
+     * @param variable the value of the environment variable; may be null
+     * @return the secret; empty if there is neither a file nor a variable
+     * @throws CommandFailure if the file is missing, unreadable or empty, or has several lines. The message never
+     *     includes the file's content
      */
     public static Optional<String> read(String what, String flag, Path file, String variable) {
         if (file == null) {
@@ -30,7 +31,7 @@ public final class SecretFile {
             if (secret.isEmpty() || secret.lines().count() > 1) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "The " + what + " file " + file + " must hold the " + what + " in one line, and nothing else.");
+                        "The " + what + " file " + file + " must contain only the " + what + ", on one line.");
             }
             return Optional.of(secret);
         } catch (MalformedEncodingException e) {
@@ -41,7 +42,7 @@ public final class SecretFile {
                     ExitCode.USAGE,
                     "The " + what + " file " + file + " cannot be read ("
                             + e.getClass().getSimpleName() + "). " + flag
-                            + " must name a file that this user may read.",
+                            + " must name a file that this user can read.",
                     e);
         }
     }

@@ -5,13 +5,14 @@ import java.util.concurrent.ExecutionException;
 import org.jline.utils.Signals;
 
 /**
- * Turns SIGINT, SIGTERM and SIGHUP into a result, so that the parts can be stopped in order before the process ends.
- * (A shutdown hook would run beside the one that ends the children, and the coordinator would take their end for a crash.)
+ * Turns SIGINT, SIGTERM and SIGHUP into a future, so that servers can be stopped in order before the process exits. A
+ * shutdown hook would race with the hook that kills the Redis child processes, and the coordinator would treat their
+ * exit as a crash.
  */
 public final class StopSignal {
     private final CompletableFuture<ExitCode> received = new CompletableFuture<>();
 
-    /** Listens from now on, for the whole process. */
+    /** Installs the signal handlers for the whole process. */
     public static StopSignal listen() {
         StopSignal stop = new StopSignal();
         Signals.register("INT", () -> stop.stop(ExitCode.INTERRUPTED));
@@ -20,22 +21,22 @@ public final class StopSignal {
         return stop;
     }
 
-    /** As if a signal had come; the first one counts. */
+    /** Acts as if a signal had arrived. Only the first signal counts. */
     public void stop(ExitCode code) {
         received.complete(code);
     }
 
-    /** Whether one has come. */
+    /** Returns whether a signal has arrived. */
     public boolean isStopped() {
         return received.isDone();
     }
 
-    /** Completes with the exit code when a signal comes. */
+    /** Returns a future that completes with the exit code when a signal arrives. */
     public CompletableFuture<ExitCode> received() {
         return received;
     }
 
-    /** Waits for one. */
+    /** Waits for a signal and returns its exit code. */
     public ExitCode await() {
         try {
             return received.get();

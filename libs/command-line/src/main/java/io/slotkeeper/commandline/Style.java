@@ -1,6 +1,6 @@
 package io.slotkeeper.commandline;
 
-/** What a cell means; colours follow from it. Names are picocli's markup. */
+/** The styles of terminal text. Each maps to a colour in picocli's markup. */
 public enum Style {
     PLAIN(""),
     HEADING("bold"),

@@ -3,10 +3,10 @@ package io.slotkeeper.commandline;
 import java.util.List;
 
 /**
- * Adds commands to {@code slotkeeper}. Found through {@link java.util.ServiceLoader}, so that modules on top of this one
- * (measurements, for example) can bring theirs.
+ * Adds commands to {@code slotkeeper}. Providers are found with {@link java.util.ServiceLoader}, so that higher-level
+ * modules, such as the benchmarks, can contribute commands.
  */
 public interface SubcommandProvider {
-    /** Objects annotated with picocli's {@code @Command}; a new list of new objects at every call. */
+    /** Returns new instances of classes annotated with picocli's {@code @Command} on every call. */
     List<Object> commands();
 }

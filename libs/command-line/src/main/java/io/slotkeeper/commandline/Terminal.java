@@ -5,14 +5,14 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Where a command prints.
+ * The output streams of a command.
  *
- * @param out results
- * @param err messages
- * @param ansi whether colours are wanted: on a terminal, unless NO_COLOR is set
+ * @param out the stream for results
+ * @param err the stream for messages
+ * @param ansi whether to use colours; enabled on a terminal unless NO_COLOR is set
  */
 public record Terminal(PrintWriter out, PrintWriter err, Ansi ansi) {
-    /** That of a running command. */
+    /** Returns the terminal of a running command. */
     public static Terminal of(CommandSpec command) {
         var commandLine = command.commandLine();
         return new Terminal(
@@ -21,25 +21,25 @@ public record Terminal(PrintWriter out, PrintWriter err, Ansi ansi) {
                 commandLine.getColorScheme().ansi());
     }
 
-    /** Prints one result line at once. */
+    /** Prints one result line and flushes. */
     public void line(String text) {
         out.println(text);
         out.flush();
     }
 
-    /** Prints a finished block of lines. */
+    /** Prints a block of complete result lines and flushes. */
     public void block(String text) {
         out.print(text);
         out.flush();
     }
 
-    /** Prints one message line at once. */
+    /** Prints one line to standard error and flushes. */
     public void message(String text) {
         err.println(text);
         err.flush();
     }
 
-    /** A piece of a line in the colour of its meaning. */
+    /** Returns the text in the colour of the style. */
     public String paint(Style style, String text) {
         return Paint.apply(ansi, style, text);
     }

@@ -11,11 +11,13 @@ import java.util.Objects;
 import redis.embedded.core.ExecutableProvider;
 import redis.embedded.model.OsArchitecture;
 
-/** Extracts the redis-server that the embedded-redis library carries. */
+/** Extracts the redis-server binary from the embedded-redis library. */
 final class EmbeddedRedis {
     private EmbeddedRedis() {}
 
-    /** The extracted executable; extracted again only when its size differs from the library's. */
+    /**
+     * Returns the extracted executable. An existing file is replaced only if its size differs from the library's copy.
+     */
     static Path extract() {
         return extract(cacheDirectory());
     }
@@ -58,11 +60,13 @@ final class EmbeddedRedis {
     private static URLConnection open(String resource) throws IOException {
         return Objects.requireNonNull(
                         ExecutableProvider.class.getResource("/" + resource),
-                        () -> "embedded-redis lacks its own file " + resource)
+                        () -> "the embedded-redis library does not contain " + resource)
                 .openConnection();
     }
 
-    /** Writes aside and renames, so that two processes that extract at once both end with a whole file. */
+    /**
+     * Writes a temporary file and renames it, so that two processes that extract concurrently both get a complete file.
+     */
     private static void write(URLConnection content, Path target) throws IOException {
         Path aside = Files.createTempFile(target.getParent(), "redis-server", ".part");
         try (InputStream in = content.getInputStream()) {
@@ -72,7 +76,7 @@ final class EmbeddedRedis {
         Files.move(aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** The same as the launcher's. */
+    /** Returns the cache directory, which the launcher script also uses. */
     private static Path cacheDirectory() {
         String own = Objects.requireNonNullElse(System.getenv("SLOTKEEPER_CACHE_DIR"), "");
         if (!own.isBlank()) {

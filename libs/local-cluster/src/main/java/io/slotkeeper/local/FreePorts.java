@@ -15,15 +15,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Picks ports for Redis nodes: the port and its cluster bus port (port + 10000) are both free.
+ * Picks ports for Redis nodes, such that both the port and its cluster bus port (port + 10000) are free. Thread-safe.
  *
- * <p>Ports come from 11000–22767, so that neither they nor their bus ports (21000–32767) lie in Linux's
- * range for outgoing connections (32768–60999), which could take one between the check and the start.
- * A port given out is not given out again, to any process of this host that asks here, until it is released or this JVM ends: the
- * reservation is a UDP socket at the same port, which disturbs no server and leaves nothing behind. Thread-safe.
+ * <p>Ports come from 11000–22767, and their bus ports from 21000–32767. Both ranges are below Linux's ephemeral ports
+ * (32768–60999), which an outgoing connection could take between the check and the start.
+ *
+ * <p>A port stays reserved against all processes on this host that use this class, until it is released or this JVM
+ * exits. The reservation is a UDP socket on the same port, which does not interfere with TCP servers and leaves nothing
+ * behind.
  */
 public final class FreePorts {
-    /** What Redis adds to a node's port to get the port of its cluster bus. */
+    /** The offset from a node's port to its cluster bus port. */
     public static final int BUS_OFFSET = 10_000;
 
     private static final int FIRST = 11_000;
@@ -36,18 +38,18 @@ public final class FreePorts {
     /**
      * Reserves one port.
      *
-     * @throws RedisProcessException if no free one is found
+     * @throws RedisProcessException if no free port is found
      */
     public static int reserve() {
         return reserveBlock(1);
     }
 
     /**
-     * Reserves consecutive ports, each like one of {@link #reserve()}.
+     * Reserves consecutive ports, each with its cluster bus port.
      *
-     * @param size how many, from 1
-     * @return the first of them
-     * @throws RedisProcessException if there is no such block
+     * @param size the number of ports, at least 1
+     * @return the first port
+     * @throws RedisProcessException if no such block is free
      */
     public static int reserveBlock(int size) {
         synchronized (RESERVED) {
@@ -58,9 +60,7 @@ public final class FreePorts {
                 }
             }
         }
-        throw new RedisProcessException("No " + size + " consecutive free ports with p + " + BUS_OFFSET
-                + " free too in " + FIRST + "-" + LAST + " after " + ATTEMPTS
-                + " attempts. Stop what uses them, or name ports explicitly.");
+        throw new RedisProcessException("Found no " + size + " consecutive free ports with free cluster bus ports (port + " + BUS_OFFSET + ") in " + FIRST + "-" + LAST + " after " + ATTEMPTS + " attempts. Stop the processes that use them, or specify ports explicitly.");
     }
 
     /** Reserves {@code count} ports, in no particular order. */
@@ -68,14 +68,14 @@ public final class FreePorts {
         return Stream.generate(FreePorts::reserve).limit(count).toList();
     }
 
-    /** All of these ports or none. */
+    /** Reserves either all of these ports or none, and returns whether it succeeded. */
     private static boolean claim(int[] ports) {
         Map<Integer, DatagramSocket> claims = new HashMap<>();
         for (int port : ports) {
             try {
                 claims.put(port, new DatagramSocket(port, InetAddress.getLoopbackAddress()));
             } catch (SocketException e) {
-                // Somebody has it; the next attempt takes others.
+                // Another process has reserved the port. The next attempt tries other ports.
             }
             if (!claims.containsKey(port) || !isFree(port)) {
                 claims.values().forEach(DatagramSocket::close);
@@ -86,7 +86,7 @@ public final class FreePorts {
         return true;
     }
 
-    /** Gives a port back; harmless for a port that was not reserved. */
+    /** Releases a port. Does nothing if the port is not reserved. */
     public static void release(int port) {
         synchronized (RESERVED) {
             IntStream.of(port, port + BUS_OFFSET)
@@ -96,20 +96,21 @@ public final class FreePorts {
         }
     }
 
-    /** Whether nothing listens on this port of the loopback address now. */
+    /** Returns whether this port of the loopback address is currently free. */
     public static boolean isFree(int port) {
         return isFree("127.0.0.1", port);
     }
 
-    /** Whether nothing listens on this port of the given local address now. */
+    /** Returns whether this port of the given local address is currently free. */
     public static boolean isFree(String host, int port) {
-        // One that listened would take the port for as long as a process that another thread is starting holds it.
+        // Bind without listening. A child that another thread is forking inherits the socket, and a listening one would
+        // block the port for that time.
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             return true;
         } catch (IOException e) {
-            // The failed bind is the answer, not an error.
+            // A failed bind is the result, not an error.
             return false;
         }
     }

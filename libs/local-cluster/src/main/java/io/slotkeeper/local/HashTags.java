@@ -2,14 +2,14 @@ package io.slotkeeper.local;
 
 import io.slotkeeper.core.slot.KeySlot;
 
-/** A short hash tag for every slot, so that a test can aim a key at a slot. */
+/** Provides a short hash tag for every slot, so that a key can be placed in a chosen slot. */
 public final class HashTags {
     private static final String[] TAGS = computeTags();
 
     private HashTags() {}
 
     /**
-     * A string whose slot is the given one; {@code "{" + tag + "}anything"} lies in that slot.
+     * Returns a hash tag for a slot: the key {@code "{" + tag + "}anything"} hashes to that slot.
      *
      * @param slot 0–16383
      */
@@ -17,7 +17,7 @@ public final class HashTags {
         return TAGS[slot];
     }
 
-    /** The slot of a key, by Jedis's implementation: independent of Slotkeeper's own. */
+    /** Returns the slot of a key. */
     public static int slotOf(String key) {
         return KeySlot.of(key);
     }

@@ -5,14 +5,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Command lines of further JVMs. They inherit options from this one: a JVM refuses to start with some that are not for its machine. */
+/**
+ * Builds command lines for child JVMs. They inherit tuning options from this JVM, because a JVM refuses to start with
+ * options that do not suit its platform.
+ */
 public final class JavaCommand {
     private static final int NATIVE_ACCESS_SINCE = 22;
     private static final int UNSAFE_WARNING_SINCE = 23;
 
     private JavaCommand() {}
 
-    /** What keeps this Java from warning of the libraries of servers, as in the launcher; older ones refuse these options. */
+    /**
+     * Returns the options that suppress this Java version's warnings about the servers' libraries, as the launcher
+     * does. Older versions reject these options.
+     */
     public static List<String> withoutWarnings() {
         List<String> options = new ArrayList<>();
         if (Runtime.version().feature() >= NATIVE_ACCESS_SINCE) {
@@ -24,12 +30,15 @@ public final class JavaCommand {
         return options;
     }
 
-    /** This Java with the same room below its stacks, which decides the speed of its interpreter; the caller adds to the list. */
+    /**
+     * Returns the start of a command line for this Java with the same {@code StackShadowPages}, which affects
+     * interpreter speed. The caller appends to the list.
+     */
     public static List<String> begin() {
         return inheriting("-XX:StackShadowPages=");
     }
 
-    /** Runs a class of this class path in a JVM that is tuned as this one is. */
+    /** Returns a command line that runs a class from this class path, with this JVM's {@code -XX} options. */
     public static List<String> likeThis(Class<?> main, String... arguments) {
         List<String> command = inheriting("-XX:");
         command.add("-Dio.netty.jfr.enabled=false");

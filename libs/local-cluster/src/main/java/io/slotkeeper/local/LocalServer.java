@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One redis-server child process in cluster mode, with the settings Slotkeeper wants ({@link RedisConf}).
+ * One redis-server child process in cluster mode, with the settings that Slotkeeper needs ({@link RedisConf}).
  *
- * <p>It never outlives this JVM ({@link ProcessReaper}). Methods block and are thread-safe; starting and
- * stopping exclude each other.
+ * <p>The process never outlives this JVM ({@link ProcessReaper}). Methods block and are thread-safe; starting and
+ * stopping are mutually exclusive.
  */
 public class LocalServer implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -31,20 +31,21 @@ public class LocalServer implements AutoCloseable {
     private final RedisServerOptions options;
     private volatile Process process;
 
-    /** The latest process got a SIGKILL that nobody has waited for. */
+    /** Whether the latest process was sent SIGKILL and its exit has not been awaited yet. */
     private volatile boolean killed;
 
-    /** Nothing is started or written yet. */
+    /** Creates the server without starting it or writing any file. */
     public LocalServer(RedisBinary binary, RedisServerOptions options) {
         this.binary = binary;
         this.options = options;
     }
 
     /**
-     * Writes redis.conf and starts the process, once one that was killed is gone; returns before it answers.
+     * Writes redis.conf and starts the process, after waiting for a killed predecessor to exit. Returns before the
+     * server accepts commands.
      *
-     * @throws RedisProcessException if a port is taken, the directory cannot be written or the binary not run
-     * @throws IllegalStateException if it runs already
+     * @throws RedisProcessException if a port is in use, the directory is not writable, or the binary cannot be run
+     * @throws IllegalStateException if the server is already running
      */
     public synchronized LocalServer start() {
         if (killed) {
@@ -52,7 +53,7 @@ public class LocalServer implements AutoCloseable {
             killed = false;
         }
         if (isAlive()) {
-            throw new IllegalStateException("redis-server on port " + port() + " runs already, pid " + pid());
+            throw new IllegalStateException("redis-server on port " + port() + " is already running, pid " + pid());
         }
         requireFree(port(), "port");
         requireFree(port() + FreePorts.BUS_OFFSET, "cluster bus port");
@@ -79,15 +80,16 @@ public class LocalServer implements AutoCloseable {
     }
 
     /**
-     * Waits until the server answers PING (so it has also loaded its data).
+     * Waits until the server answers {@code PING}, which means that it has also loaded its data.
      *
-     * @throws RedisProcessException if it ends before, or does not answer in time; with the end of its log
+     * @throws RedisProcessException if the server exits or does not answer in time. The message includes the end of its
+     *     log
      */
     public LocalServer awaitAnswering(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!answers()) {
             if (!isAlive()) {
-                throw new RedisProcessException("redis-server on port " + port() + " has ended. " + logEnd());
+                throw new RedisProcessException("redis-server on port " + port() + " has exited. " + logEnd());
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new RedisProcessException(
@@ -98,43 +100,43 @@ public class LocalServer implements AutoCloseable {
         return this;
     }
 
-    /** What the server was asked to be. */
+    /** Returns the server's options. */
     public RedisServerOptions options() {
         return options;
     }
 
-    /** The binary it runs. */
+    /** Returns the server's binary. */
     public RedisBinary binary() {
         return binary;
     }
 
-    /** The port clients use. */
+    /** Returns the client port. */
     public int port() {
         return options.port();
     }
 
     /**
-     * The process id of the latest process, also after its end.
+     * Returns the process ID of the latest process, even after it has exited.
      *
-     * @throws IllegalStateException if it was never started
+     * @throws IllegalStateException if the server was never started
      */
     public long pid() {
         return started().pid();
     }
 
-    /** Whether the process exists (stopped by SIGSTOP counts as alive). */
+    /** Returns whether the process exists. A process stopped by SIGSTOP counts as alive. */
     public boolean isAlive() {
         Process current = process;
         return current != null && current.isAlive();
     }
 
-    /** Completes with the exit code when the latest process has ended; 128 + signal number for a signal. */
+    /** Completes with the exit code of the latest process, which is 128 + the signal number if a signal killed it. */
     public CompletableFuture<Integer> onExit() {
         return started().onExit().thenApply(Process::exitValue);
     }
 
     /**
-     * Sends SIGKILL and returns at once.
+     * Sends SIGKILL and returns immediately.
      *
      * @return {@link System#nanoTime()} just before the signal was sent
      */
@@ -145,12 +147,12 @@ public class LocalServer implements AutoCloseable {
         return now;
     }
 
-    /** Ends the process by SIGTERM, and by SIGKILL if it is still there after 5 s. Nothing if it is not running. */
+    /** Stops the process with SIGTERM, and with SIGKILL after 5 s. Does nothing if the process is not running. */
     public void stop() {
         stop(STOP_TIMEOUT);
     }
 
-    /** Ends the process by SIGTERM, and by SIGKILL if it is still there after the timeout. */
+    /** Stops the process with SIGTERM, and with SIGKILL after the timeout. */
     public synchronized void stop(Duration timeout) {
         if (process == null) {
             return;
@@ -162,7 +164,7 @@ public class LocalServer implements AutoCloseable {
         }
     }
 
-    /** Kills the process and its forks, which would go on writing; the directory stays. */
+    /** Kills the process and its forks, which would otherwise keep writing. The directory is kept. */
     @Override
     public synchronized void close() {
         List<ProcessHandle> forks = isAlive() ? process.children().toList() : List.of();
@@ -179,8 +181,7 @@ public class LocalServer implements AutoCloseable {
 
     private void awaitEnd() {
         if (!ended(KILL_TIMEOUT)) {
-            throw new RedisProcessException("redis-server pid " + pid() + " is still there " + KILL_TIMEOUT
-                    + " after SIGKILL: the kernel holds it (disk or network file system hanging?).");
+            throw new RedisProcessException("redis-server pid " + pid() + " has not exited " + KILL_TIMEOUT + " after SIGKILL. It is blocked in the kernel; check for a hung disk or network file system.");
         }
     }
 
@@ -189,7 +190,7 @@ public class LocalServer implements AutoCloseable {
             return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RedisProcessException("interrupted while waiting for redis-server pid " + pid() + " to end", e);
+            throw new RedisProcessException("interrupted while waiting for redis-server pid " + pid() + " to exit", e);
         }
     }
 
@@ -201,7 +202,7 @@ public class LocalServer implements AutoCloseable {
         return current;
     }
 
-    /** Whether the server answers PING. This implementation does not speak TLS. */
+    /** Returns whether the server answers {@code PING}. This implementation does not support TLS. */
     protected boolean answers() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(options.endpoint().bind(), port()), PING_TIMEOUT_MILLIS);
@@ -217,7 +218,7 @@ public class LocalServer implements AutoCloseable {
             socket.getOutputStream().write(new RespWriter().command("PING").toArray());
             return replies.read().text().equals("PONG");
         } catch (IOException e) {
-            // The caller asks again until its deadline, and then shows the server's log.
+            // The caller retries until its deadline, and then shows the server's log.
             return false;
         }
     }
@@ -226,13 +227,14 @@ public class LocalServer implements AutoCloseable {
         if (options.endpoint().enter().isEmpty() && !becomesFree(wanted)) {
             throw new RedisProcessException("The " + name + " " + wanted + " (Redis port " + port()
                     + ") is taken on " + options.endpoint().bind() + ". A node needs its port and port + "
-                    + FreePorts.BUS_OFFSET + ": stop what listens there or choose another port.");
+                    + FreePorts.BUS_OFFSET + ". Stop the process that listens there, or choose another port.");
         }
     }
 
     /**
-     * A child that the former process forked, to save or to feed a replica, holds its ports until it gets to run and
-     * closes them. Only that is waited for: a first start finds strangers, and they stay.
+     * Returns whether the port is free, waiting briefly on a restart. A child that the previous process forked for an
+     * RDB save or a full sync holds the ports until it is scheduled and closes them. A first start does not wait,
+     * because only unrelated processes can hold the port then.
      */
     private boolean becomesFree(int wanted) {
         long deadline = System.nanoTime() + (process == null ? 0 : FORK_TIMEOUT.toNanos());

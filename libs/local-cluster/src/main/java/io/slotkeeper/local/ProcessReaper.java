@@ -17,15 +17,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts child processes that do not outlive this JVM.
+ * Starts child processes that do not outlive this JVM. Thread-safe.
  *
- * <p>On a normal exit, Ctrl-C or SIGTERM a shutdown hook sends them SIGTERM and, to those that stay,
- * SIGKILL after three seconds; no child can be started any more from then on. If the JVM itself is killed,
- * no hook runs: where {@code setpriv --pdeathsig} (util-linux, Linux only) exists, the kernel kills the
- * children then. It does so when the <em>thread</em> that started them ends (prctl(2)), hence one thread
- * that lives as long as the JVM starts them all. Such children also get a session of their own (setsid), so
- * that a Ctrl-C at the terminal reaches this JVM only and it decides the order of the shutdown. The JDK's spawn helper, setpriv and setsid (no group leader here) exec in place, so the
- * process started here is the program itself, with the same pid. Thread-safe.
+ * <p>On a normal exit, Ctrl-C or SIGTERM, a shutdown hook sends SIGTERM to the children, and SIGKILL after three
+ * seconds. No child can be started after that.
+ *
+ * <p>If the JVM itself is killed, no hook runs. Where {@code setpriv --pdeathsig} exists (util-linux, Linux only), the
+ * kernel then kills the children. It does so when the <em>thread</em> that started them exits (prctl(2)), so one thread
+ * that lives as long as the JVM starts all children.
+ *
+ * <p>These children also get their own session (setsid). A Ctrl-C on the terminal then reaches only this JVM, which
+ * controls the shutdown order. The JDK's spawn helper, setpriv and setsid (which is not a group leader here) all exec
+ * in place, so the returned process has the program's own pid.
  */
 public final class ProcessReaper {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReaper.class);
@@ -40,7 +43,7 @@ public final class ProcessReaper {
     });
     private static final Optional<List<String>> DEATH_SIGNAL = findDeathSignal();
 
-    // Read and written on the spawner's thread only.
+    // Accessed only on the spawner thread.
     private static boolean closed;
 
     static {
@@ -50,10 +53,10 @@ public final class ProcessReaper {
     private ProcessReaper() {}
 
     /**
-     * Starts the builder's command as a child that dies with this JVM. Blocks for the start only.
+     * Starts the builder's command as a child that dies with this JVM. Blocks only until the child has started.
      *
      * @throws IOException if the program cannot be run
-     * @throws IllegalStateException once the JVM is shutting down
+     * @throws IllegalStateException if the JVM is shutting down
      */
     public static Process start(ProcessBuilder builder) throws IOException {
         DEATH_SIGNAL.ifPresent(prefix -> {
@@ -65,22 +68,22 @@ public final class ProcessReaper {
     }
 
     /**
-     * Runs a task at the JVM's exit before any child is signalled. Shutdown hooks run in parallel, so whoever
-     * must stop while its children still live (an agent that would take their end for a crash) registers
-     * here. All tasks together get ten seconds, then the children are ended regardless.
+     * Registers a task that runs at JVM exit, before any child is signalled. Shutdown hooks run in parallel, so a
+     * component that must stop before the children registers here; an agent, for example, would treat their exit as a
+     * crash. All tasks together get ten seconds, and then the children are stopped regardless.
      */
     public static void beforeReaping(Runnable task) {
         FIRST.add(task);
     }
 
-    /** Whether even {@code kill -9} of this JVM ends the children. */
+    /** Returns whether the children are killed even by {@code kill -9} of this JVM. */
     public static boolean coversKill9() {
         return DEATH_SIGNAL.isPresent();
     }
 
     private static Process spawn(ProcessBuilder builder) throws IOException {
         if (closed) {
-            throw new IllegalStateException("This JVM is shutting down: no new child process is started.");
+            throw new IllegalStateException("Cannot start a child process: this JVM is shutting down.");
         }
         CHILDREN.removeIf(child -> !child.isAlive());
         Process process = builder.start();
@@ -111,8 +114,9 @@ public final class ProcessReaper {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // The JVM is ending and a spawn hangs: nobody is left to tell, and the kill below does the work.
-            LOG.debug("child processes get no time to end by themselves", e);
+            // A spawn hangs while the JVM is exiting. There is no caller to report to, and the finally block kills the
+            // children.
+            LOG.debug("Killing child processes without a grace period", e);
         } finally {
             CHILDREN.forEach(Process::destroyForcibly);
         }
@@ -144,7 +148,7 @@ public final class ProcessReaper {
                     ? Optional.of(prefix)
                     : Optional.empty();
         } catch (IOException e) {
-            // No setpriv here: the shutdown hook alone has to do.
+            // setpriv is not installed, so only the shutdown hook stops the children.
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

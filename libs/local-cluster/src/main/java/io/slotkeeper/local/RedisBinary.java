@@ -10,25 +10,28 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An executable redis-server whose {@code --version} was read, so it is known to run on this machine.
+ * A redis-server executable that is known to run on this machine, because its {@code --version} has been read.
  *
- * @param path absolute path of the executable
+ * @param path the absolute path of the executable
  * @param version for example {@code 7.0.15}
- * @param origin where it was found
+ * @param origin where the executable was found
  */
 public record RedisBinary(Path path, String version, Origin origin) {
     /**
-     * System property that overrides {@link #find()}: {@code embedded}, {@code path}, or the path of an
-     * executable. It lets a whole test run use another Redis without touching the tests.
+     * The system property that overrides {@link #find()}: {@code embedded}, {@code path}, or the path of an executable.
+     * It lets a whole test run use another Redis without changes to the tests.
      */
     public static final String PROPERTY = "slotkeeper.redis.binary";
 
-    /** Environment variable with the paths of further servers, separated as in the PATH, for tests of what only some servers do. */
+    /**
+     * The environment variable that lists additional server binaries, separated as in the PATH, for tests of features
+     * that only some servers have.
+     */
     public static final String FURTHER = "TEST_REDIS_SERVERS";
 
     /** Where a binary came from. */
     public enum Origin {
-        /** The user named it. */
+        /** Specified by the user. */
         EXPLICIT,
         /** {@code redis-server} on the PATH. */
         PATH,
@@ -44,10 +47,10 @@ public record RedisBinary(Path path, String version, Origin origin) {
     }
 
     /**
-     * The binary to use when nobody named one: what {@link #PROPERTY} says, else the first
-     * {@code redis-server} on the PATH, else the embedded one.
+     * Returns the default binary: the one that {@link #PROPERTY} selects, else the first {@code redis-server} on the
+     * PATH, else the embedded one.
      *
-     * @throws RedisProcessException if none of them runs here
+     * @throws RedisProcessException if that binary does not run on this machine
      */
     public static RedisBinary find() {
         String wanted = System.getProperty(PROPERTY, "");
@@ -56,17 +59,17 @@ public record RedisBinary(Path path, String version, Origin origin) {
             case "embedded" -> embedded();
             case "path" ->
                 onPath().orElseThrow(() -> new RedisProcessException("There is no redis-server on the PATH, but "
-                        + PROPERTY + "=path asks for it. Install redis-server or drop the property."));
+                        + PROPERTY + "=path requires one. Install redis-server, or unset the property."));
             default -> at(Path.of(wanted));
         };
     }
 
-    /** The first of a kind among {@link #all()}. */
+    /** Returns the first binary of {@link #all()} that matches. */
     public static Optional<RedisBinary> find(Predicate<RedisBinary> kind) {
         return all().filter(kind).findFirst();
     }
 
-    /** That of {@link #find()}, then those of {@link #FURTHER}. */
+    /** Returns the binary of {@link #find()}, followed by those listed in {@link #FURTHER}. */
     public static Stream<RedisBinary> all() {
         Stream<RedisBinary> further = Stream.of(
                         Objects.requireNonNullElse(System.getenv(FURTHER), "").split(File.pathSeparator, -1))
@@ -76,30 +79,31 @@ public record RedisBinary(Path path, String version, Origin origin) {
     }
 
     /**
-     * The binary the user named.
+     * Returns the binary at a path that the user specified.
      *
-     * @throws RedisProcessException if it is missing, not executable or not a redis-server that runs here
+     * @throws RedisProcessException if the file is missing, not executable, or not a redis-server that runs on this
+     *     machine
      */
     public static RedisBinary at(Path path) {
         Path absolute = path.toAbsolutePath().normalize();
         if (!Files.isRegularFile(absolute) || !Files.isExecutable(absolute)) {
             throw new RedisProcessException(
-                    "The redis-server binary " + absolute + " is not an executable file. Give the path of a"
-                            + " redis-server (6.2 or newer), or none to use the one on the PATH.");
+                    "The redis-server binary " + absolute + " is not an executable file. Specify the path of a redis-server (6.2 or newer), or omit"
+                        + " it to use the one on the PATH.");
         }
         return new RedisBinary(absolute, RedisVersionProbe.read(absolute), Origin.EXPLICIT);
     }
 
     /**
-     * The first {@code redis-server} on the PATH, if there is one.
+     * Returns the first {@code redis-server} on the PATH, if any.
      *
-     * @throws RedisProcessException if there is one but it does not run
+     * @throws RedisProcessException if that binary does not run
      */
     public static Optional<RedisBinary> onPath() {
         return onPath("redis-server").map(file -> new RedisBinary(file, RedisVersionProbe.read(file), Origin.PATH));
     }
 
-    /** The first program of a name on the PATH, if there is one; {@code redis-cli} for example. */
+    /** Returns the first program with this name on the PATH, such as {@code redis-cli}, if any. */
     public static Optional<Path> onPath(String program) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Stream.of(path.split(File.pathSeparator, -1))
@@ -110,39 +114,42 @@ public record RedisBinary(Path path, String version, Origin origin) {
     }
 
     /**
-     * The Redis 6.2 that the embedded-redis library carries for this operating system and processor;
-     * extracted once to {@code $SLOTKEEPER_CACHE_DIR}, or {@code $XDG_CACHE_HOME/slotkeeper}, or {@code ~/.cache/slotkeeper}.
+     * Returns the Redis 6.2 binary that the embedded-redis library contains for this operating system and CPU. It is
+     * extracted once to {@code $SLOTKEEPER_CACHE_DIR}, {@code $XDG_CACHE_HOME/slotkeeper} or
+     * {@code ~/.cache/slotkeeper}.
      *
-     * @throws RedisProcessException if there is none for this machine or it does not run here
+     * @throws RedisProcessException if there is no binary for this machine, or it does not run
      */
     public static RedisBinary embedded() {
         Path file = EmbeddedRedis.extract();
         return new RedisBinary(file, RedisVersionProbe.read(file), Origin.EMBEDDED);
     }
 
-    /** Whether it is Valkey, under whatever name. */
+    /** Returns whether the binary is Valkey, regardless of its file name. */
     public boolean isValkey() {
         return RedisVersionProbe.isValkey(path);
     }
 
-    /** Whether it knows {@code FUNCTION}; the embedded one does not. */
+    /** Returns whether the server supports {@code FUNCTION}. The embedded server does not. */
     public boolean hasFunctions() {
         return major() >= 7;
     }
 
-    /** The line of {@code redis.conf} that allows {@code DEBUG} to clients of the same host; empty where none is needed. */
+    /**
+     * Returns the {@code redis.conf} line that allows {@code DEBUG} for local clients; empty if the version needs none.
+     */
     public String debugLine() {
         return major() >= 7 ? "enable-debug-command local" : "";
     }
 
-    /** Whether it was built with TLS. */
+    /** Returns whether the server was built with TLS. */
     public boolean hasTls() {
         return RedisVersionProbe.hasTls(path);
     }
 
     /**
-     * Arguments for Redis 8 with vector sets; none for other servers, which refuse them. Without them the server cannot load an AOF that holds
-     * {@code VADD ... CAS}.
+     * Returns the arguments that Redis 8 with vector sets needs to load an AOF that contains {@code VADD ... CAS}.
+     * Returns none for other servers, which reject them.
      */
     List<String> vectorSetArguments() {
         String setting = "vset-force-single-threaded-execution";
@@ -151,12 +158,12 @@ public record RedisBinary(Path path, String version, Origin origin) {
                 : List.of();
     }
 
-    /** Whether the server can move whole slots by itself: Redis since 8.4, Valkey since 9. */
+    /** Returns whether the server supports atomic slot migration: Redis since 8.4, Valkey since 9. */
     public boolean movesSlots() {
         return major() > 8 || version.matches("8\\.([4-9]|\\d\\d).*");
     }
 
-    /** The major version, for example 7; 0 when the version has an unknown form. */
+    /** Returns the major version, for example 7, or 0 if the version has an unknown format. */
     public int major() {
         String head = version.split("\\.", 2)[0];
         return head.chars().allMatch(Character::isDigit) && !head.isEmpty() ? Integer.parseInt(head) : 0;

@@ -9,20 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The redis.conf of one server. Settings have the names of Redis 6.2, which later versions keep.
+ * Generates the redis.conf of one server. It uses the setting names of Redis 6.2, which later versions still accept.
  *
- * <p>The <em>sync guard</em>: {@code repl-diskless-sync yes} with {@code repl-diskless-sync-delay 999999999}
- * makes a freshly started node feed no full sync to a replica until it is told to. A primary without
- * persistence that restarts empty would otherwise wipe its replicas within a second, before anyone could
- * promote one of them. The agent sets the delay to 0 once it knows that the node may be a primary. Partial
- * resynchronisation is not delayed. The setting is in the file, so every restart is guarded again.
+ * <p>The <em>sync guard</em> is {@code repl-diskless-sync yes} with {@code repl-diskless-sync-delay 999999999}. It
+ * blocks full syncs from a freshly started node. Without it, a primary without persistence that restarts empty would
+ * wipe its replicas within a second, before one of them could be promoted. The agent sets the delay to 0 once the node
+ * is verified as a primary. Partial resynchronizations are not delayed. The setting is in the file, so it applies again
+ * after every restart.
  */
 public final class RedisConf {
     public static final int SYNC_GUARD_SECONDS = 999_999_999;
 
     private RedisConf() {}
 
-    /** Writes {@code redis.conf}, readable by its owner only since it may hold the password. */
+    /** Writes {@code redis.conf}. Only its owner can read the file, because it may contain the password. */
     public static Path write(RedisServerOptions options) throws IOException {
         Path file = options.directory().resolve("redis.conf");
         Path aside = Files.createTempFile(
@@ -35,7 +35,10 @@ public final class RedisConf {
         return file;
     }
 
-    /** The boot guard, for the command line: the node starts fenced, and CONFIG REWRITE cannot change that. */
+    /**
+     * Returns the command-line arguments of the boot guard. With them the node starts fenced, and {@code CONFIG
+     * REWRITE} cannot change that.
+     */
     public static List<String> arguments(RedisServerOptions options) {
         return options.bootGuard()
                 ? List.of(
@@ -97,7 +100,10 @@ public final class RedisConf {
                 "tls-key-file " + quoted(files.key().toString()));
     }
 
-    /** By strangers, that is: a host of a test network has its address to itself. */
+    /**
+     * Returns whether other machines cannot reach the server: it binds to loopback, or runs in an isolated test
+     * network.
+     */
     private static boolean unreachableFromOutside(RedisServerOptions.Endpoint endpoint) {
         return isLoopback(endpoint.bind()) || !endpoint.enter().isEmpty();
     }
@@ -107,7 +113,7 @@ public final class RedisConf {
     }
 
     private static List<String> persistence(RedisServerOptions options) {
-        // RDB snapshots stay off: the append-only file is what a restart reads, and forks cost latency.
+        // RDB snapshots stay off: a restart reads the AOF, and forks add latency.
         return List.of("save \"\"", "appendonly " + (options.persistent() ? "yes" : "no"));
     }
 

@@ -10,21 +10,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of one Redis node. */
+/** Lists and deletes the files of one Redis node. */
 public final class RedisDirectory {
     private static final int LOG_LINES = 8;
 
-    /** The fork of a killed server spoils one by each file that it creates or renames, its log included. */
+    /**
+     * The fork of a killed server can make one attempt fail for each file that it creates or renames, including its
+     * log.
+     */
     private static final int DELETING_PASSES = 10;
 
     private RedisDirectory() {}
 
-    /** Deletes snapshots and append-only files (6.2: one file, 7: a directory), nothing else. */
+    /** Deletes only the RDB and AOF files. The AOF is one file in Redis 6.2, and a directory since Redis 7. */
     public static void deleteData(Path directory) {
         data(directory).forEach(RedisDirectory::deleteTree);
     }
 
-    /** The snapshots and append-only files, or the directory of these. */
+    /** Returns the RDB files and the AOF file or directory. */
     public static List<Path> data(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(RedisDirectory::isData).toList();
@@ -33,7 +36,7 @@ public final class RedisDirectory {
         }
     }
 
-    /** Deletes a directory with all that is in it, or a file. */
+    /** Deletes a file, or a directory with its contents. */
     public static void deleteTree(Path root) {
         for (int pass = 1; ; pass++) {
             try {
@@ -57,7 +60,7 @@ public final class RedisDirectory {
         }
     }
 
-    /** The last lines of the logs, for an error text. */
+    /** Returns the last lines of the logs, for an error message. */
     static String logEnd(List<Path> logs) {
         return logs.stream()
                 .filter(Files::exists)

@@ -1,15 +1,15 @@
 package io.slotkeeper.local;
 
-/** A redis-server cannot be found, started, reached or signalled; the text names the remedy. */
+/** Thrown when a redis-server cannot be found, started, reached or signalled. The message suggests a fix. */
 public class RedisProcessException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With a text that names the input, the rule it broke and the remedy. */
+    /** Creates an exception whose message names the input, the problem and the fix. */
     public RedisProcessException(String message) {
         super(message);
     }
 
-    /** As above, with the failure underneath. */
+    /** Creates an exception with a cause. */
     public RedisProcessException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How one redis-server child process is to run. Start from {@link #in(Path, int)} and change what differs.
+ * The options of one redis-server child process. Start with {@link #in(Path, int)}, and change what differs.
  *
- * @param directory holds redis.conf, nodes.conf, log and data; created when missing
- * @param endpoint where it listens
- * @param password of the default user, also used towards its primary; empty for none
- * @param tls the server speaks nothing but TLS, and asks clients for a certificate; absent for none
- * @param persistent true: append-only file; false: memory only
- * @param syncGuard see {@link RedisConf}; true unless the server is not run by a Slotkeeper agent
- * @param bootGuard the server starts fenced, and accepts no write until a coordinator has verified it
- * @param extraLines appended to redis.conf, where the last line for a setting wins
+ * @param directory the directory for redis.conf, nodes.conf, the log and the data; created if missing
+ * @param endpoint where the server listens
+ * @param password the value of {@code requirepass} and {@code masterauth}; empty for none
+ * @param tls if present, the server accepts only TLS and requires client certificates
+ * @param persistent true to enable the AOF, false to keep data only in memory
+ * @param syncGuard see {@link RedisConf}; false only for a server without a Slotkeeper agent
+ * @param bootGuard whether the server starts fenced, and rejects writes until a coordinator has verified it
+ * @param extraLines lines appended to redis.conf, where the last line for a setting wins
  */
 public record RedisServerOptions(
         Path directory,
@@ -31,11 +31,11 @@ public record RedisServerOptions(
     /**
      * Where a server listens.
      *
-     * @param bind local address
-     * @param port 1–55535; the cluster bus takes port + 10000
-     * @param unixSocket path of an additional unix socket, at most 100 bytes long
-     * @param enter what to put before the command so that it runs where the address is, see
-     *     {@link io.slotkeeper.testkit.net.Host#enter()}; empty for this JVM's own network
+     * @param bind the local address
+     * @param port 1–55535; the cluster bus uses port + 10000
+     * @param unixSocket the path of an additional Unix socket, at most 100 bytes long
+     * @param enter the command prefix that runs the server in the address's network namespace (see
+     *     {@link Machine#enter()}); empty for this JVM's own network
      */
     public record Endpoint(String bind, int port, Optional<Path> unixSocket, List<String> enter) {
         private static final int MAX_PORT = 65_535 - FreePorts.BUS_OFFSET;
@@ -72,7 +72,7 @@ public record RedisServerOptions(
                 });
     }
 
-    /** Loopback, no password, memory only, sync guard on. */
+    /** Returns the defaults: loopback address, no password, no persistence, sync guard on. */
     public static RedisServerOptions in(Path directory, int port) {
         return new RedisServerOptions(
                 directory,
@@ -85,61 +85,64 @@ public record RedisServerOptions(
                 List.of());
     }
 
-    /** The port clients use. */
+    /** Returns the client port. */
     public int port() {
         return endpoint.port();
     }
 
-    /** A copy that listens on another address. */
+    /** Returns a copy that listens on another address. */
     public RedisServerOptions withBind(String bind) {
         return withEndpoint(new Endpoint(bind, port(), endpoint.unixSocket(), endpoint.enter()));
     }
 
-    /** A copy that runs on a host of a test network. */
+    /** Returns a copy that runs on a host of a test network. */
     public RedisServerOptions withHost(Machine host) {
         return withEndpoint(new Endpoint(host.address(), port(), endpoint.unixSocket(), host.enter()));
     }
 
-    /** A copy that also listens on a unix socket. */
+    /** Returns a copy that also listens on a Unix socket. */
     public RedisServerOptions withUnixSocket(Path socket) {
         return withEndpoint(
                 new Endpoint(endpoint.bind(), port(), Optional.of(socket.toAbsolutePath()), endpoint.enter()));
     }
 
-    /** A copy with another endpoint. */
+    /** Returns a copy with another endpoint. */
     public RedisServerOptions withEndpoint(Endpoint other) {
         return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines);
     }
 
-    /** A copy that asks clients for this password. */
+    /** Returns a copy that requires this password. */
     public RedisServerOptions withPassword(String secret) {
         return new RedisServerOptions(
                 directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, bootGuard, extraLines);
     }
 
-    /** A copy that speaks TLS only. */
+    /** Returns a copy that accepts only TLS. */
     public RedisServerOptions withTls(Tls certificates) {
         return new RedisServerOptions(
                 directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, bootGuard, extraLines);
     }
 
-    /** A copy that keeps its data over restarts, or does not. */
+    /** Returns a copy with the AOF on or off. */
     public RedisServerOptions withPersistence(boolean appendOnly) {
         return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines);
     }
 
-    /** A copy with the sync guard on or off. */
+    /** Returns a copy with the sync guard on or off. */
     public RedisServerOptions withSyncGuard(boolean guarded) {
         return new RedisServerOptions(
                 directory, endpoint, password, tls, persistent, guarded, bootGuard && guarded, extraLines);
     }
 
-    /** A copy with the boot guard on or off. */
+    /** Returns a copy with the boot guard on or off. */
     public RedisServerOptions withBootGuard(boolean guarded) {
         return new RedisServerOptions(directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines);
     }
 
-    /** A copy with none of the settings that Slotkeeper wants: the server fails over, and feeds its replicas, by itself. */
+    /**
+     * Returns a copy without the settings that Slotkeeper needs. The server then fails over and serves full syncs on
+     * its own.
+     */
     public RedisServerOptions withRedisDefaults() {
         return withSyncGuard(false)
                 .withLine("cluster-replica-no-failover no")
@@ -147,7 +150,7 @@ public record RedisServerOptions(
                 .withLine("cluster-require-full-coverage yes");
     }
 
-    /** A copy with one more line for redis.conf. */
+    /** Returns a copy with one more line in redis.conf. */
     public RedisServerOptions withLine(String line) {
         return new RedisServerOptions(
                 directory,
@@ -160,7 +163,7 @@ public record RedisServerOptions(
                 Stream.concat(extraLines.stream(), Stream.of(line)).toList());
     }
 
-    /** Without the password and the extra lines, which may hold secrets. */
+    /** Omits the password and the extra lines, which may contain secrets. */
     @Override
     public String toString() {
         return "RedisServerOptions[directory=" + directory + ", endpoint=" + endpoint + ", password="
@@ -177,11 +180,11 @@ public record RedisServerOptions(
         Path key();
     }
 
-    /** A network namespace, or any other place with an address of its own. */
+    /** A network namespace, or any other environment with its own address. */
     public interface Machine {
         String address();
 
-        /** The words that precede a command to run it there. */
+        /** Returns the command prefix that runs a program on this machine. */
         List<String> enter();
     }
 }

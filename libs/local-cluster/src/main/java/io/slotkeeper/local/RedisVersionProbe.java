@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs {@code redis-server --version}: the one proof that a binary works on this machine. */
+/** Runs a redis-server binary to check that it works on this machine, and to detect its version and features. */
 final class RedisVersionProbe {
     private static final Pattern VERSION = Pattern.compile("\\bv=(\\S+)");
     private static final long TIMEOUT_SECONDS = 10;
@@ -22,7 +22,7 @@ final class RedisVersionProbe {
         String output = outputOf(binary, "--version");
         Matcher matcher = VERSION.matcher(output);
         if (!matcher.find()) {
-            throw new RedisProcessException(binary + " --version does not answer like a redis-server: \""
+            throw new RedisProcessException(binary + " --version did not print a redis-server version: \""
                     + output.strip() + "\". " + remedy(output));
         }
         return matcher.group(1);
@@ -32,19 +32,25 @@ final class RedisVersionProbe {
         return outputOf(binary, "--version").startsWith("Valkey");
     }
 
-    /** Whether it knows a setting for TLS; the other one is refused by every server, so that it ends at once. */
+    /**
+     * Returns whether the server accepts {@code tls-port}. Every server rejects the {@code maxmemory} value, so it
+     * exits immediately.
+     */
     static boolean hasTls(Path binary) {
         return !outputOf(binary, "--tls-port", "0", "--maxmemory", "none").contains("'tls-port");
     }
 
-    /** Whether it accepts a setting. Without a port the server exits right after it has checked its configuration. */
+    /**
+     * Returns whether the server accepts a setting. Without a port, the server exits right after it has checked its
+     * configuration.
+     */
     static boolean accepts(Path binary, String setting, String value) {
         return outputOf(binary, "--port", "0", "--" + setting, value).contains("not listen anywhere");
     }
 
     private static String outputOf(Path binary, String... words) {
         try {
-            // A file, not a pipe: reading a pipe would wait for ever if the program did not end.
+            // Use a file instead of a pipe: reading a pipe would block forever if the program did not exit.
             Path output = Files.createTempFile("redis-version", ".txt");
             try {
                 List<String> command = new ArrayList<>(List.of(words));
@@ -69,12 +75,12 @@ final class RedisVersionProbe {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new RedisProcessException(
-                        binary + " did not end within " + TIMEOUT_SECONDS + " s. " + remedy(""));
+                        binary + " did not exit within " + TIMEOUT_SECONDS + " s. " + remedy(""));
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new java.io.InterruptedIOException("interrupted while redis-server ends"));
+            throw new UncheckedIOException(new java.io.InterruptedIOException("interrupted while waiting for redis-server to exit"));
         }
     }
 
@@ -83,6 +89,6 @@ final class RedisVersionProbe {
                 ? "It needs OpenSSL 3 (libssl.so.3), which this machine lacks. "
                 : "";
         return cause + "Install redis-server 6.2 or newer (Debian, Ubuntu: apt-get install redis-server)"
-                + " or name another binary.";
+                + " or specify another binary.";
     }
 }

@@ -3,7 +3,10 @@ package io.slotkeeper.resp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** One answer of a server to its client: a line, a text, or a list of answers. Nobody changes the bytes that it gives away. */
+/**
+ * A RESP2 reply read from a server: a simple string, error, integer, bulk string or array. Callers must not modify the
+ * returned byte arrays.
+ */
 public final class Answer {
     private static final char ERROR = '-';
 
@@ -19,7 +22,7 @@ public final class Answer {
         this.elements = elements;
     }
 
-    /** A line, or a text that came like one: a sign that tells what it is, and the rest. */
+    /** Creates a reply that is not an array, from its RESP type byte and its content. */
     public static Answer line(char kind, byte[] bytes) {
         return new Answer(kind, bytes, false, List.of());
     }
@@ -28,7 +31,7 @@ public final class Answer {
         return new Answer('*', new byte[0], false, List.copyOf(elements));
     }
 
-    /** In place of a text or a list that there is not. */
+    /** Returns a nil bulk string or nil array. */
     static Answer nothing() {
         return new Answer('$', new byte[0], true, List.of());
     }
@@ -37,7 +40,7 @@ public final class Answer {
         return kind == ERROR;
     }
 
-    /** Whether the server has nothing of the kind, such as a key that is not there. */
+    /** Returns whether the reply is nil, as for a key that does not exist. */
     public boolean isAbsent() {
         return absent;
     }
@@ -50,43 +53,45 @@ public final class Answer {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Of a list; empty for anything else. */
+    /** Returns the elements of an array; empty for other types. */
     public List<Answer> elements() {
         return elements;
     }
 
-    /** An integer that the server gives as such or as a text; -1 for anything else. */
+    /** Returns the value of an integer or a numeric string, or -1 for any other reply. */
     public long integer() {
         String text = text();
         return !isError() && text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }
 
-    /** Of an error: the word that it begins with. */
+    /** Returns the first word of an error; empty for other types. */
     public String code() {
         return isError() ? text().split(" ", 2)[0] : "";
     }
 
-    /** The value of a line {@code name:value} of {@code INFO}; empty without one. */
+    /** Returns the value of a {@code name:value} line in an {@code INFO} reply; empty if the field is missing. */
     public String info(String name) {
         return text().lines()
-                .filter(line -> line.startsWith(name + ":"))
-                .map(line -> line.substring(name.length() + 1).strip())
+                .filter(field -> field.startsWith(name + ":"))
+                .map(field -> field.substring(name.length() + 1).strip())
                 .findFirst()
                 .orElse("");
     }
 
-    /** The same as a number; -1 without one. */
+    /** Returns the value of a numeric {@code INFO} field, or -1 if the field is missing or not numeric. */
     public long number(String name) {
         String value = info(name);
         return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : -1;
     }
 
-    /** The value in an answer to {@code CONFIG GET} of one setting; empty when the server does not know or tell it. */
+    /**
+     * Returns the value in a {@code CONFIG GET} reply for one setting; empty if the server did not return the setting.
+     */
     public String setting() {
         return elements.size() == 2 ? elements.get(1).text() : "";
     }
 
-    /** The first line of it as it came, but for the length of a text. */
+    /** Returns the reply's first RESP line. A bulk string shows its content instead of its length. */
     @Override
     public String toString() {
         return kind + (absent ? "-1" : kind == '*' ? Integer.toString(elements.size()) : text());

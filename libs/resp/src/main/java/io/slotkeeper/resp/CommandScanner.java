@@ -1,11 +1,12 @@
 package io.slotkeeper.resp;
 
 /**
- * Finds the commands in a stream of requests, arrays of bulk strings, that comes in pieces of any size. Keeps nothing of
- * them: a word may be larger than the memory. For one connection and one thread.
+ * Finds the commands in a stream of RESP requests (arrays of bulk strings) that arrives in chunks of any size. It
+ * buffers no arguments, because one argument may be larger than the heap. Use one instance per connection; not
+ * thread-safe.
  */
 public final class CommandScanner {
-    /** Enough for any length. */
+    /** Enough for any length prefix. */
     private static final int MAX_LINE_BYTES = 16;
 
     private final RespParser parser = new RespParser(MAX_LINE_BYTES);
@@ -15,23 +16,23 @@ public final class CommandScanner {
     private boolean inCommand;
     private boolean inWord;
 
-    /** Hears of commands in the order of their bytes. */
+    /** Receives the parts of each command in stream order. */
     public interface Listener {
         /**
-         * A word begins.
+         * Called at the start of an argument.
          *
-         * @param index 0 for the command's name
-         * @param length in bytes
+         * @param index the argument's position; 0 for the command name
+         * @param length the argument's length in bytes
          */
         void wordBegins(int index, long length);
 
-        /** Some more bytes of it, at least one. They are valid during the call only. */
+        /** Called with one or more bytes of the current argument. The bytes are valid only during the call. */
         void part(byte[] bytes, int from, int count);
 
-        /** It is complete. */
+        /** Called when the current argument is complete. */
         void wordEnds();
 
-        /** The last word of the command has ended, and its line too. */
+        /** Called after the CRLF that follows the command's last argument. */
         void commandEnds();
     }
 
@@ -40,10 +41,10 @@ public final class CommandScanner {
     }
 
     /**
-     * Takes bytes up to the end of a command, or all that there are.
+     * Consumes bytes up to the end of the current command or of the array.
      *
-     * @return where it stopped
-     * @throws IllegalArgumentException if they are no such stream
+     * @return the position of the first unconsumed byte
+     * @throws IllegalArgumentException if the bytes are not a valid request stream
      */
     public int scan(byte[] bytes, int from) {
         int at = from;
@@ -55,12 +56,12 @@ public final class CommandScanner {
         return at;
     }
 
-    /** Whether the last byte ended a command, so that another may follow it. */
+    /** Returns whether the last byte completed a command. */
     public boolean isBetweenCommands() {
         return !inCommand;
     }
 
-    /** How many words of the command are still to begin. */
+    /** Returns how many arguments of the current command have not been read completely. */
     public int wordsLeft() {
         return wordsLeft;
     }
@@ -92,7 +93,7 @@ public final class CommandScanner {
         requireExpectedKind();
         long length = parser.length();
         if (length < 0 || (wordsLeft == 0 && length > Integer.MAX_VALUE)) {
-            throw new IllegalArgumentException("'" + parser.kind() + length + "' begins no command");
+            throw new IllegalArgumentException("'" + parser.kind() + length + "' is not a valid length in a command");
         }
         if (wordsLeft == 0) {
             wordsLeft = (int) length;

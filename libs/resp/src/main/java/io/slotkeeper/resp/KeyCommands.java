@@ -2,9 +2,12 @@ package io.slotkeeper.resp;
 
 import java.util.Set;
 
-/** Which words of a replicated command are keys. */
+/** Determines which arguments of a replicated command are keys. */
 public final class KeyCommands {
-    /** A longer word counts as a key only where no value stands: values may be larger than the memory of whoever reads. */
+    /**
+     * A longer argument counts as a key only in a position that cannot hold a value. Values may be larger than the
+     * reader's heap.
+     */
     private static final int LONGEST_GUESS = 64 * 1024;
 
     private static final Set<String> ONE_KEY = Set.of(
@@ -65,15 +68,15 @@ public final class KeyCommands {
 
     private KeyCommands() {}
 
-    /** Whether a command writes to one key, which is its first word after the name; that in capitals. */
+    /** Returns whether the command writes only to the key in its first argument. The name must be in upper case. */
     public static boolean hasOneKey(String name) {
         return ONE_KEY.contains(name);
     }
 
     /**
-     * Whether a word may be a key that its command writes to. In doubt it is.
+     * Returns whether an argument may be a key that the command writes to. Returns true if in doubt.
      *
-     * @param index 1 for the first word after the name
+     * @param index 1 for the first argument after the command name
      */
     public static boolean mayBeKey(String name, int index, long length) {
         return index == 1 || (!hasOneKey(name) && (length <= LONGEST_GUESS || isFurtherKey(name, index)));
@@ -89,7 +92,10 @@ public final class KeyCommands {
         };
     }
 
-    /** Whether a command, named in capitals, runs a script, which may change keys that none of its words names. */
+    /**
+     * Returns whether the command runs a script, which may change keys that are not among its arguments. The name must
+     * be in upper case.
+     */
     public static boolean runsScript(String name) {
         return name.equals("EVAL") || name.equals("EVALSHA");
     }

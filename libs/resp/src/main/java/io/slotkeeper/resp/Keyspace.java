@@ -6,10 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code INFO keyspace} says. Valkey 9 may have several databases in cluster mode too, and {@code DBSIZE} counts only one.
+ * The parsed output of {@code INFO keyspace}. Valkey 9 can have several databases in cluster mode, and {@code DBSIZE}
+ * counts only one.
  *
- * @param keys of all databases; on Redis 8 with those that it imports atomically or has yet to trim
- * @param otherDatabases those beside 0 that hold any
+ * @param keys the keys in all databases. On Redis 8 this includes keys that are being imported atomically or have not
+ *     been trimmed yet
+ * @param otherDatabases the non-empty databases other than 0
  */
 public record Keyspace(long keys, List<Integer> otherDatabases) {
     private static final Pattern LINE = Pattern.compile("\ndb([0-9]{1,9}):keys=([1-9][0-9]{0,17})");
@@ -18,7 +20,7 @@ public record Keyspace(long keys, List<Integer> otherDatabases) {
         otherDatabases = List.copyOf(otherDatabases);
     }
 
-    /** Passes over lines of another form. */
+    /** Parses the output, and ignores lines in any other format. */
     public static Keyspace parse(String info) {
         long keys = 0;
         List<Integer> others = new ArrayList<>();

@@ -4,29 +4,29 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An answer of a Redis server. Text stands for bytes, one character each (ISO 8859-1): keys and names need not be text.
- * {@link ReplyEncoder} writes it.
+ * A reply to send to a Redis client, encoded by {@link ReplyEncoder}. Strings hold one byte per character (ISO 8859-1),
+ * because keys and names may be binary.
  */
 public sealed interface Reply {
-    /** What most commands say when all is well. */
+    /** The {@code +OK} reply. */
     Reply OK = new Status("OK");
 
-    /** There is nothing of the kind. */
+    /** The nil reply. */
     Reply NOTHING = new Nothing();
 
-    /** One word that is no data, as {@code OK}. */
+    /** A simple string, such as {@code OK}. */
     record Status(String text) implements Reply {}
 
-    /** A refusal: a code in capitals, and a sentence. */
+    /** An error: an upper-case code followed by a message. */
     record Problem(String text) implements Reply {}
 
-    /** A whole number. */
+    /** An integer. */
     record Whole(long value) implements Reply {}
 
-    /** Data. */
+    /** A bulk string. */
     record Text(String bytes) implements Reply {}
 
-    /** Null. */
+    /** Nil. */
     record Nothing() implements Reply {}
 
     /** An array. */
@@ -36,21 +36,21 @@ public sealed interface Reply {
         }
     }
 
-    /** A map: names and values in turn. To clients that speak version 2 it is an array of them. */
+    /** A map, as alternating names and values. RESP2 encodes it as an array. */
     record Fields(List<Reply> namesAndValues) implements Reply {
         public Fields {
             namesAndValues = List.copyOf(namesAndValues);
         }
     }
 
-    /** What a subscriber is told without asking. To clients that speak version 2 it is an array. */
+    /** A push message for a subscriber. RESP2 encodes it as an array. */
     record Event(List<Reply> items) implements Reply {
         public Event {
             items = List.copyOf(items);
         }
     }
 
-    /** A refusal in one line, whatever the user's words in it are. */
+    /** Returns an error. Control characters become spaces, so that user input cannot break the line. */
     static Reply problem(String text) {
         return new Problem(text.replaceAll("\\p{Cntrl}", " "));
     }
@@ -67,12 +67,12 @@ public sealed interface Reply {
         return new Items(Arrays.asList(items));
     }
 
-    /** An array of data. */
+    /** Returns an array of bulk strings. */
     static Reply texts(List<String> texts) {
         return new Items(texts.stream().map(Reply::text).toList());
     }
 
-    /** A map of text to text: names and values in turn. */
+    /** Returns a map of bulk strings, from alternating names and values. */
     static Reply fields(String... namesAndValues) {
         return new Fields(Arrays.stream(namesAndValues).map(Reply::text).toList());
     }

@@ -3,7 +3,7 @@ package io.slotkeeper.resp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Writes answers as the Redis protocol has them, in version 2 or 3. */
+/** Encodes replies in RESP2 or RESP3. */
 public final class ReplyEncoder {
     private final RespWriter out = new RespWriter(256);
     private final boolean newer;
@@ -13,7 +13,7 @@ public final class ReplyEncoder {
     }
 
     /**
-     * The bytes of an answer.
+     * Returns the encoded reply.
      *
      * @param protocol 2 or 3
      */

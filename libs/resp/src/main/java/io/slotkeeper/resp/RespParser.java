@@ -29,7 +29,7 @@ public final class RespParser {
         BULK_END
     }
 
-    /** The limit that a server has for the lines that it reads. */
+    /** The limit that Redis applies to the lines it reads. */
     private static final int MAX_LINE_BYTES = 64 * 1024;
 
     /** More than any length that a server accepts. */

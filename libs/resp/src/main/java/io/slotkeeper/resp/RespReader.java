@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads what a Redis server answers, in version 2 of the protocol. For one thread, which waits as long as the stream does. */
+/** Reads RESP2 replies from a blocking stream. Not thread-safe. */
 public final class RespReader {
     private static final int LINE_BREAK = 2;
 
@@ -17,10 +17,10 @@ public final class RespReader {
     private final String server;
 
     /**
-     * A reader of one connection.
+     * Creates a reader for one connection.
      *
-     * @param in gives single bytes at little cost
-     * @param server who answers, for error messages
+     * @param in the stream, which should be buffered because lines are read byte by byte
+     * @param server the server's name, for error messages
      */
     public RespReader(InputStream in, String server) {
         this.in = in;
@@ -28,14 +28,14 @@ public final class RespReader {
     }
 
     /**
-     * The next answer.
+     * Reads the next reply.
      *
-     * @throws EOFException if the connection ends before it does
+     * @throws EOFException if the connection closes before the reply is complete
      */
     public Answer read() throws IOException {
         byte[] line = readLine();
         if (line.length == 0) {
-            throw new IOException(server + " sent an empty line in place of an answer");
+            throw new IOException(server + " sent an empty line instead of a reply");
         }
         char kind = (char) line[0];
         byte[] rest = Arrays.copyOfRange(line, 1, line.length);
@@ -53,7 +53,7 @@ public final class RespReader {
         try {
             return Integer.parseInt(digits);
         } catch (NumberFormatException e) {
-            throw new IOException("an answer has no length", e);
+            throw new IOException("a reply has an invalid length", e);
         }
     }
 
@@ -66,14 +66,14 @@ public final class RespReader {
     }
 
     private List<Answer> elements(int count) throws IOException {
-        List<Answer> elements = new ArrayList<>();
+        List<Answer> replies = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            elements.add(read());
+            replies.add(read());
         }
-        return elements;
+        return replies;
     }
 
-    /** A line without its end. */
+    /** Reads a line and returns it without the CRLF. */
     public byte[] readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes what Redis and its clients say to each other. In an array of its own: a buffer checks every byte that is appended, and there are
- * many. For one thread.
+ * Encodes RESP commands and replies. It writes into its own array, because a buffer class would check bounds for each
+ * of the many appended bytes. Not thread-safe.
  */
 public final class RespWriter {
 
@@ -16,7 +16,11 @@ public final class RespWriter {
         this(512);
     }
 
-    /** @param capacity bytes that are likely to come */
+    /**
+     * Creates a writer.
+     *
+     * @param capacity the expected number of bytes
+     */
     public RespWriter(int capacity) {
         bytes = new byte[capacity];
     }
@@ -25,7 +29,7 @@ public final class RespWriter {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The beginning of a command that always has the same one: how many words follow, and its name. */
+    /** Returns the encoded start of a command, for reuse: the array length, which includes the name, and the name. */
     public static byte[] beginning(int words, String name) {
         return new RespWriter(64).begin(words).word(bytes(name)).toArray();
     }
@@ -34,7 +38,7 @@ public final class RespWriter {
         return length == 0;
     }
 
-    /** Begins anew, in the same array. */
+    /** Clears the writer and keeps its array. */
     public RespWriter clear() {
         length = 0;
         return this;
@@ -58,29 +62,29 @@ public final class RespWriter {
         return this;
     }
 
-    /** Begins a command of so many words. */
+    /** Appends the header of an array with this many elements. */
     public RespWriter begin(int words) {
         return number('*', words);
     }
 
-    /** Appends one word. */
+    /** Appends one bulk string. */
     public RespWriter word(byte[] word) {
         return beginWord(word.length).raw(word, 0, word.length).lineBreak();
     }
 
-    /** Begins a word whose bytes are appended by the caller, with the line break after them. */
+    /** Appends the header of a bulk string. The caller appends the content and the CRLF. */
     public RespWriter beginWord(long wordLength) {
         return number('$', wordLength);
     }
 
-    /** Appends a line: a sign that tells what it is, and the rest. */
+    /** Appends a line that consists of a RESP type byte and the given text. */
     public RespWriter line(char sign, String rest) {
         return raw(new byte[] {(byte) sign})
                 .raw(rest.getBytes(StandardCharsets.ISO_8859_1))
                 .lineBreak();
     }
 
-    /** Appends bytes as they are. */
+    /** Appends bytes unchanged. */
     public RespWriter raw(byte[] from, int at, int count) {
         reserve(count);
         System.arraycopy(from, at, bytes, length, count);
@@ -92,12 +96,12 @@ public final class RespWriter {
         return raw(from, 0, from.length);
     }
 
-    /** Appends a line with a number that is not negative: mostly how much of something follows. */
+    /** Appends a line with a RESP type byte and a non-negative number, usually a length. */
     public RespWriter number(char sign, long number) {
         if (number > Integer.MAX_VALUE) {
             return line(sign, Long.toString(number));
         }
-        // Without the optimising compiler each division of a long is a call into the JVM.
+        // Use an int: without C2, each division of a long is a call into the JVM.
         int rest = (int) number;
         int digits = 1;
         for (long bound = 10; bound <= rest; bound *= 10) {
@@ -129,12 +133,12 @@ public final class RespWriter {
         return Arrays.copyOf(bytes, length);
     }
 
-    /** Where the bytes are, with room behind them: for those who copy them themselves. */
+    /** Returns the backing array without copying it. Only the first {@link #length()} bytes are valid. */
     public byte[] array() {
         return bytes;
     }
 
-    /** How many bytes there are. */
+    /** Returns the number of bytes written. */
     public int length() {
         return length;
     }

@@ -1,2 +1,2 @@
-/** The Redis protocol (RESP): commands that arrive in pieces, what servers answer, and one reader and one writer of both. */
+/** The Redis protocol (RESP): incremental parsers, a blocking reply reader, and encoders for commands and replies. */
 package io.slotkeeper.resp;
