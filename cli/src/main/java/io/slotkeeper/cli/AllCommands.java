@@ -53,8 +53,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The commands of this module, in the order of the help. Servers never load this class: an archive with one lambda of a class gets what all of
- * its lambdas name, and stays in their memory.
+ * The commands of this module, in the order in which the help lists them.
+ *
+ * <p>Servers never load this class. A CDS archive that contains one lambda of a class also contains every class that
+ * its other lambdas refer to, and the whole archive stays in the server's memory.
  */
 final class AllCommands {
     private AllCommands() {}

@@ -2,6 +2,7 @@ package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
+import io.slotkeeper.cli.config.FormerNames;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.AgentCommand;
@@ -25,14 +26,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Puts the commands together and runs one of them. The configuration file is read before the command line is parsed. */
+/** Builds the command tree and runs one command. The configuration file is read before the command line is parsed. */
 public final class Cli {
     private static final int WIDTH = 100;
 
     private final Map<String, String> environment;
     private final CommandLine root;
 
-    /** With all commands. */
+    /** Creates a command line with all commands. */
     public Cli(Map<String, String> environment, ProcessLauncher launcher) {
         this(environment, commandTree(AllCommands.entries(launcher, environment), true));
     }
@@ -42,13 +43,17 @@ public final class Cli {
         this.root = root;
     }
 
-    /** With the command that these words begin with; with all of them if they begin with none, or with one that looks at the others. */
+    /**
+     * Creates a command line with only the command that the arguments name. It has all commands if the arguments name
+     * none, or name a {@code config} command, which inspects other commands.
+     */
     public static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
         List<Entry> all =
                 server(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
+                .map(FormerNames::current)
                 .flatMap(name -> all.stream().filter(command -> command.name().equals(name)))
                 .findFirst()
                 .filter(command -> !looksAtFiles(command.name()))
@@ -56,14 +61,14 @@ public final class Cli {
                 .orElseGet(() -> new Cli(environment, launcher));
     }
 
-    /** The commands, for documentation and for tests that catch the output. */
+    /** Returns the command tree, for generating documentation and for tests that capture the output. */
     public CommandLine commandLine() {
         return root;
     }
 
     /** Runs a command and returns its exit code. */
     public int execute(String... words) {
-        String[] args = withNameAsOneWord(words);
+        String[] args = withNameAsOneWord(withCurrentCommandName(words));
         ConfiguredDefaults defaults;
         try {
             defaults = new ConfiguredDefaults(environment, wantsHelp(args) ? ConfigFile.none() : configFile(args));
@@ -80,9 +85,17 @@ public final class Cli {
         return root.execute(args);
     }
 
+    private static String[] withCurrentCommandName(String... words) {
+        String[] args = words.clone();
+        if (args.length > 0 && !args[0].startsWith("-")) {
+            args[0] = FormerNames.current(args[0]);
+        }
+        return args;
+    }
+
     /**
-     * Some commands have names of two words. They are no subcommands of the first word: `coordinator` runs a server, and wants flags that
-     * `coordinator backup` has no use for.
+     * Joins a two-word command name into one argument. Such commands are not subcommands of their first word, because
+     * {@code coordinator} runs a server and requires flags that {@code coordinator backup} does not need.
      */
     private String[] withNameAsOneWord(String... words) {
         if (words.length < 2 || !root.getSubcommands().containsKey(words[0] + " " + words[1])) {
@@ -93,14 +106,20 @@ public final class Cli {
         return args;
     }
 
-    /** One command; it is made only when it is needed, since a fifth of the time of a short one would go into making all. */
+    /**
+     * A command that is instantiated on demand. Instantiating all commands would take a fifth of a short command's run
+     * time.
+     */
     record Entry(Class<?> type, Supplier<Object> maker) {
         String name() {
             return type.getAnnotation(Command.class).name();
         }
     }
 
-    /** A server keeps what it has loaded, so the other commands are not even looked at. */
+    /**
+     * Finds the server command that the arguments name. It avoids loading other commands, because a server keeps loaded
+     * classes in memory.
+     */
     private static Optional<Entry> server(ProcessLauncher launcher, String... words) {
         boolean oneWord = words.length == 1 || (words.length > 1 && words[1].startsWith("-"));
         return Stream.of(agent(launcher), coordinator(launcher), quickstart(launcher))
@@ -127,6 +146,7 @@ public final class Cli {
             ServiceLoader.load(SubcommandProvider.class)
                     .forEach(provider -> provider.commands().forEach(root::addSubcommand));
         }
+        root.getSubcommands().values().forEach(command -> FormerNames.acceptIn(command.getCommandSpec()));
         describe(root);
         return root;
     }
@@ -147,7 +167,9 @@ public final class Cli {
         command.getSubcommands().values().forEach(Cli::describe);
     }
 
-    /** These find out for themselves which command a file is for. */
+    /**
+     * Returns whether this is a {@code config} command. These determine for themselves which command a file belongs to.
+     */
     private static boolean looksAtFiles(String command) {
         return command.startsWith("config ");
     }
@@ -156,7 +178,10 @@ public final class Cli {
         return Arrays.stream(args).anyMatch(List.of("-h", "--help", "-V", "--version")::contains);
     }
 
-    /** picocli asks for default values before it looks at the flags, so this one flag is found by hand. */
+    /**
+     * Reads the file named by {@code --config}. The flag is parsed by hand, because picocli requests default values
+     * before it parses flags.
+     */
     private ConfigFile configFile(String... args) {
         String file = environment.getOrDefault("SLOTKEEPER_CONFIG", "");
         for (int i = 0; i < args.length; i++) {
@@ -176,7 +201,7 @@ public final class Cli {
                 .map(root.getSubcommands()::get);
     }
 
-    /** The command without a subcommand. */
+    /** The top-level command, which runs only when no subcommand is given. */
     @Command(
             name = "slotkeeper",
             mixinStandardHelpOptions = true,
@@ -188,7 +213,7 @@ public final class Cli {
 
         @Override
         public void run() {
-            throw new ParameterException(spec.commandLine(), "Name a command.");
+            throw new ParameterException(spec.commandLine(), "Missing command.");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfiguredDefaults;
+import io.slotkeeper.cli.config.FormerNames;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.PrintWriter;
@@ -14,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class Errors {
     private Errors() {}
 
-    /** A wrong command line or setting. */
+    /** Reports an invalid command line or setting, and returns the exit code. */
     static int usage(ParameterException failure, String[] args, ConfiguredDefaults defaults) {
         CommandLine command = failure.getCommandLine();
         PrintWriter err = command.getErr();
@@ -29,7 +30,7 @@ final class Errors {
         return ExitCode.USAGE.code();
     }
 
-    /** Any other failure. */
+    /** Reports any other failure, and returns the exit code. */
     static int report(CommandLine command, Exception failure) {
         if (failure instanceof CommandFailure known) {
             print(command, known.getMessage());
@@ -49,7 +50,8 @@ final class Errors {
 
     private static boolean isOnCommandLine(ParameterException failure, String[] args) {
         return failure.getArgSpec() instanceof OptionSpec option
-                && Arrays.stream(args).anyMatch(arg -> Arrays.stream(option.names())
-                        .anyMatch(name -> arg.equals(name) || arg.startsWith(name + "=")));
+                && Arrays.stream(args)
+                        .map(arg -> FormerNames.current(arg.split("=", 2)[0]))
+                        .anyMatch(Arrays.asList(option.names())::contains);
     }
 }

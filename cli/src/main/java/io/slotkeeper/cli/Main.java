@@ -7,16 +7,19 @@ import io.slotkeeper.commandline.ExitCode;
 public final class Main {
     private Main() {}
 
-    /** Runs one command and ends the process with one of {@link ExitCode}. */
+    /** Runs one command and exits with an {@link ExitCode}. */
     public static void main(String[] args) {
-        // Or picocli opens every jar in search of Groovy.
+        // Otherwise picocli opens every jar to look for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         int code = Cli.of(System.getenv(), new DefaultLauncher(), args).execute(args);
         stopHttpClients();
         System.exit(code);
     }
 
-    /** A JVM that exits waits 0.3 s for threads in native code, and before Java 21 an {@code HttpClient} cannot be closed. */
+    /**
+     * Interrupts the selector threads of HTTP clients. An exiting JVM waits 0.3 s for threads in native code, and an
+     * {@code HttpClient} cannot be closed before Java 21.
+     */
     private static void stopHttpClients() {
         Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().endsWith("-SelectorManager"))

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The class path of a server: the program's, without the libraries of its other parts. A JVM keeps the directory of every jar
- * on its heap, and these would take 5 MiB.
+ * The class path of a server: the full class path without the libraries that the server does not use. A JVM keeps the
+ * directory of every jar on its heap, and the unused jars would take 5 MiB.
  */
 public enum ServerClassPath {
     AGENT("ratis"),
@@ -26,19 +26,25 @@ public enum ServerClassPath {
         this.ofOtherParts = Pattern.compile("(" + ofTheOtherServer + "|" + OF_NO_SERVER + ")[-/].*");
     }
 
-    /** Its name beside {@code slotkeeper.jar}; it holds nothing but the names of other jars. */
+    /**
+     * Returns the name of the server's jar, which lies next to {@code slotkeeper.jar} and contains only a manifest with
+     * the class path.
+     */
     public String jar() {
         return name().toLowerCase(Locale.ROOT) + ".jar";
     }
 
-    /** What the server needs of a manifest's class path. */
+    /** Returns the entries of a manifest class path that the server needs. */
     public String within(String names) {
         return Arrays.stream(names.split(" "))
                 .filter(name -> !ofOtherParts.matcher(name).matches())
                 .collect(Collectors.joining(" "));
     }
 
-    /** For a server that a program with this class path starts; the same where no build has made one. */
+    /**
+     * Returns the server's class path, given the full one. Falls back to the full class path if the build has not
+     * created the server's jar.
+     */
     public String of(String classPath) {
         Path jar = Path.of(classPath).resolveSibling(jar());
         return classPath.endsWith("slotkeeper.jar") && Files.exists(jar) ? jar.toString() : classPath;

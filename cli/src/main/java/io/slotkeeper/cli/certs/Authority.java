@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An authority of the cluster's own: {@code ca.crt} and {@code ca.key} in a directory, and beside them the certificates that it has signed. Each
- * serves towards agents and coordinators, and as the certificate of REST or of a Redis node on the same host.
+ * A private CA for the cluster. Its directory holds {@code ca.crt}, {@code ca.key} and the certificates that it has
+ * issued. Each certificate is valid between agents and coordinators, and also for the REST API or a Redis node on the
+ * same host.
  */
 public final class Authority implements AutoCloseable {
     private static final String ALIAS = "ca";
@@ -31,9 +32,9 @@ public final class Authority implements AutoCloseable {
     }
 
     /**
-     * Opens the authority of a directory, which is made when there is none.
+     * Opens the CA in a directory, and creates it if there is none.
      *
-     * @throws CommandFailure if there is half of one, or it cannot be used
+     * @throws CommandFailure if only one of the CA's two files exists, or the files cannot be used
      */
     public static Authority in(Path directory) {
         Path certificate = directory.resolve(ALIAS + ".crt");
@@ -43,8 +44,8 @@ public final class Authority implements AutoCloseable {
             if (Files.exists(certificate) != Files.exists(key)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        directory + " holds only one of ca.crt and ca.key. Bring the other one back, or choose another"
-                                + " directory for a new authority.");
+                        directory + " contains only one of ca.crt and ca.key. Restore the missing file, or choose another"
+                        + " directory for a new CA.");
             }
             Keytool keytool = new Keytool();
             try {
@@ -74,11 +75,11 @@ public final class Authority implements AutoCloseable {
     }
 
     /**
-     * Makes a certificate, in place of an earlier one of the name.
+     * Issues a certificate. It replaces an existing certificate with the same name.
      *
-     * @param name of the files, and the common name
-     * @param addresses host names and IP addresses that clients may know its owner by
-     * @param days how long it is valid
+     * @param name the base name of the files, and the certificate's common name
+     * @param addresses host names and IP addresses for the subject alternative names
+     * @param days the validity period
      */
     public ClusterFiles issue(String name, ClusterRole role, List<String> addresses, int days) {
         Set<String> known = new LinkedHashSet<>(addresses);
@@ -107,7 +108,7 @@ public final class Authority implements AutoCloseable {
         });
     }
 
-    /** As opposed to a name, which never ends with a number or holds a colon. */
+    /** Returns whether this is an IP address. A host name never ends with a number or contains a colon. */
     private static boolean isNumeric(String address) {
         return address.indexOf(':') >= 0 || address.matches("\\d+(\\.\\d+){3}");
     }
@@ -122,7 +123,7 @@ public final class Authority implements AutoCloseable {
             return work.run();
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "No certificate can be made in " + directory + ": " + e.getMessage() + ".", e);
+                    ExitCode.FAILED, "Cannot create a certificate in " + directory + ": " + e.getMessage() + ".", e);
         }
     }
 

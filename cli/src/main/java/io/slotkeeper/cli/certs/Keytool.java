@@ -16,7 +16,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes keys and certificates by the JDK's {@code keytool}, which every Java has, in a store that is gone when this is closed. */
+/**
+ * Generates keys and certificates with the JDK's {@code keytool}, which every Java runtime includes. The temporary key
+ * store is deleted on close.
+ */
 final class Keytool implements AutoCloseable {
     private static final String TYPE = "PKCS12";
     private static final String VARIABLE = "SLOTKEEPER_KEYTOOL_PASSWORD";
@@ -35,7 +38,7 @@ final class Keytool implements AutoCloseable {
     /** A key with its certificate. */
     record Entry(PrivateKey key, X509Certificate certificate) {}
 
-    /** Takes an entry in that others are to be signed with. */
+    /** Imports an entry, so that it can sign other certificates. */
     void put(String alias, Entry entry) throws IOException, GeneralSecurityException {
         KeyStore keys = KeyStore.getInstance(TYPE);
         keys.load(null, null);
@@ -46,22 +49,22 @@ final class Keytool implements AutoCloseable {
     }
 
     /**
-     * Makes one.
+     * Generates a key pair and its certificate.
      *
-     * @param subject its name, as RFC 2253 writes it
-     * @param days how long it is valid
-     * @param more further words of keytool
+     * @param subject the distinguished name, in RFC 2253 format
+     * @param days the validity period
+     * @param more additional arguments for keytool
      */
     Entry make(String alias, String subject, int days, String... more) throws IOException, GeneralSecurityException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         words.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-        // A random password of 128 bits gains nothing by being stretched.
+        // A random 128-bit password gains nothing from key stretching.
         Stream.of("keyPbe", "certPbe", "mac")
                 .forEach(part -> words.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1"));
         words.addAll(List.of("-storetype", TYPE, "-keystore", store.toString(), "-storepass:env", VARIABLE));
         words.addAll(List.of("-alias", alias, "-dname", subject, "-keyalg", "EC", "-groupname", "secp256r1"));
-        // The clocks of hosts differ.
+        // Backdate the certificate to tolerate clock skew between hosts.
         words.addAll(List.of("-startdate", "-1H", "-validity", Integer.toString(days)));
         words.addAll(List.of(more));
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
@@ -69,7 +72,7 @@ final class Keytool implements AutoCloseable {
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         if (process.onExit().join().exitValue() != 0) {
-            throw new IOException("keytool made no certificate for " + subject + ": " + output.strip());
+            throw new IOException("keytool failed to create a certificate for " + subject + ": " + output.strip());
         }
         KeyStore keys = KeyStore.getInstance(TYPE);
         try (InputStream in = Files.newInputStream(store)) {

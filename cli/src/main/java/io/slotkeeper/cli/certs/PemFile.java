@@ -16,7 +16,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** Certificates and keys as PEM files; a file is replaced as a whole. Stateless. */
+/** Reads and writes certificates and keys as PEM files. Files are replaced atomically. */
 final class PemFile {
     private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
     private static final String KEY_BEGIN = "-----BEGIN PRIVATE KEY-----";
@@ -32,7 +32,7 @@ final class PemFile {
                         + "\n-----END CERTIFICATE-----\n");
     }
 
-    /** For its owner's eyes only. */
+    /** Writes a private key that only the file's owner can read. */
     static void writeKey(Path file, PrivateKey key) throws IOException {
         write(file, "rw-------", KEY_BEGIN + "\n" + BASE64.encodeToString(key.getEncoded()) + "\n" + KEY_END + "\n");
     }
@@ -50,25 +50,28 @@ final class PemFile {
         Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** @throws GeneralSecurityException with a sentence if it holds none */
+    /**
+     * Reads a certificate.
+     *
+     * @throws GeneralSecurityException if the file contains no certificate
+     */
     static X509Certificate readCertificate(Path file) throws IOException, GeneralSecurityException {
         return (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(file)));
     }
 
     /**
-     * Reads a key.
+     * Reads a PKCS #8 private key.
      *
-     * @param algorithm of the certificate's own key
-     * @throws GeneralSecurityException with a sentence if it holds none
+     * @param algorithm the key algorithm of the matching certificate
+     * @throws GeneralSecurityException if the file contains no such key
      */
     static PrivateKey readKey(Path file, String algorithm) throws IOException, GeneralSecurityException {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         int begin = text.indexOf(KEY_BEGIN);
         int end = text.indexOf(KEY_END);
         if (begin < 0 || end < begin) {
-            throw new GeneralSecurityException(file + " holds no line " + KEY_BEGIN
-                    + "; `openssl pkcs8 -topk8 -nocrypt` writes keys in this form");
+            throw new GeneralSecurityException(file + " does not contain the line " + KEY_BEGIN + "; convert the key with `openssl pkcs8 -topk8 -nocrypt`");
         }
         byte[] key = Base64.getMimeDecoder().decode(text.substring(begin + KEY_BEGIN.length(), end));
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key));

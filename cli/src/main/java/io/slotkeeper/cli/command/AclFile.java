@@ -13,10 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The users of an {@code aclfile}, or of the output of {@code ACL LIST}. Clear-text passwords are replaced by their hashes.
+ * The users of an {@code aclfile}, or of the output of {@code ACL LIST}. Clear-text passwords are replaced by their
+ * hashes.
  *
- * @param users those without a problem, in the order of the file
- * @param problems one for each invalid line. They never quote the line, because a misplaced word may be part of a password
+ * @param users the valid users, in file order
+ * @param problems one message per invalid line. A message never quotes the line, because a misplaced word may be part
+ *     of a password
  */
 record AclFile(List<User> users, List<String> problems) {
     /** How redis-cli prints an array element on a terminal. Lines with escapes do not match, and are reported. */
@@ -29,7 +31,7 @@ record AclFile(List<User> users, List<String> problems) {
 
     /** @param rules the complete definition: it starts with {@code reset}, because a line of the file replaces the user */
     record User(int line, String name, String rules) {
-        /** Without the rules, which contain password hashes. */
+        /** Omits the rules, which contain password hashes. */
         @Override
         public String toString() {
             return "User[line=" + line + ", name=" + name + "]";
@@ -66,7 +68,7 @@ record AclFile(List<User> users, List<String> problems) {
             throw new IllegalArgumentException("expected 'user NAME RULES...'");
         }
         if (!words[1].matches(DeclarationRules.USER_NAME)) {
-            throw new IllegalArgumentException("a user name has 1 to 64 letters, digits and characters of _.@:-");
+            throw new IllegalArgumentException("a user name must have 1 to 64 characters: letters, digits or _.@:-");
         }
         List<String> rules = new ArrayList<>(List.of("reset"));
         boolean hasCommands = false;
@@ -104,13 +106,13 @@ record AclFile(List<User> users, List<String> problems) {
         }
     }
 
-    /** The SHA-256 of a password in the form that servers store. */
+    /** Returns the SHA-256 of a password, in the hexadecimal form that Redis stores. */
     static String hash(String password) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
     }
 }

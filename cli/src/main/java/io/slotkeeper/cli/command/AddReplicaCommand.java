@@ -9,12 +9,12 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper add-replica}. */
 @Command(
         name = "add-replica",
-        description = "Makes nodes that are in no shard replicas of one, and waits until they have copied its data.")
+        description = "Adds spare nodes to a shard as replicas, and waits for their full sync.")
 public final class AddReplicaCommand extends OperationCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "SHARD",
-            description = "Shard that gets the replicas. Without it: the one that has the fewest.")
+            description = "Shard to add the replicas to. Default: the shard with the fewest replicas.")
     String shard;
 
     @Option(
@@ -22,7 +22,7 @@ public final class AddReplicaCommand extends OperationCommand {
             paramLabel = "AGENT",
             split = ",",
             description =
-                    "The nodes, by agent name or node id; a comma list. Without it: the spare node that suits best.")
+                    "Comma-separated agent names or node IDs. Default: the best-placed spare node.")
     List<String> nodes = List.of();
 
     @Override

@@ -9,14 +9,13 @@ import picocli.CommandLine.Option;
 /** {@code slotkeeper add-shard}. */
 @Command(
         name = "add-shard",
-        description = "Forms a shard of nodes that are in none, and moves its share of the slots to it; clients go on"
-                + " meanwhile.")
+        description = "Forms a new shard from spare nodes, and migrates its share of the slots to it online.")
 public final class AddShardCommand extends SlotOperationCommand {
     @Option(
             names = "--nodes",
             paramLabel = "AGENT",
             split = ",",
-            description = "Nodes of the shard, by agent name or node id; a comma list. Without it: any spare nodes.")
+            description = "Comma-separated agent names or node IDs. Default: any spare nodes.")
     List<String> nodes = List.of();
 
     @Mixin

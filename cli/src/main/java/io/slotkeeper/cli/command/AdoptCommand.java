@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "adopt",
         description =
-                "Takes a running Redis Cluster over, without restart or data move: checks it, then switches its own failover off.")
+                "Takes over a running Redis Cluster without a restart or data migration. Checks the"
+                        + " cluster, then disables its built-in failover.")
 public final class AdoptCommand extends CustodyCommand {
     public AdoptCommand() {
         super("adopt", Set.of("active", "degraded"));

@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "coordinator backup",
         description =
-                "Writes what the coordinators' log has led to into a file, while they run. It holds no keys of Redis.")
+                "Saves a snapshot of the running coordinators' state to a file. The snapshot contains no Redis keys.")
 public final class BackupCommand extends ClientCommand {
-    @Parameters(paramLabel = "FILE", description = "Written anew; an earlier one is replaced once this one is whole.")
+    @Parameters(paramLabel = "FILE", description = "File to write. An existing file is replaced atomically.")
     Path file;
 
     @Override
@@ -29,13 +29,15 @@ public final class BackupCommand extends ClientCommand {
         try {
             replace(file.toAbsolutePath(), answer);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The backup cannot be written to " + file + ": " + e + ".", e);
+            throw new CommandFailure(ExitCode.FAILED, "Cannot write the backup to " + file + ": " + e + ".", e);
         }
-        terminal.message("Version " + Json.text(Json.parse(answer).path("version")) + " of the slot map is in " + file
-                + "; `slotkeeper coordinator restore` begins from it.");
+        terminal.message("Saved the coordinator state (slot map version " + Json.text(Json.parse(answer).path("version")) + ") to " + file + ". Restore it with `slotkeeper coordinator restore`.");
     }
 
-    /** A temporary file is for its owner only, as this has to be: it holds the hashes of declared users' passwords. */
+    /**
+     * Replaces the file atomically. Only the owner can read a temporary file, which matters because the backup contains
+     * the password hashes of managed users.
+     */
     private static void replace(Path whole, String text) throws IOException {
         Path partial = Files.createTempFile(Objects.requireNonNullElse(whole.getParent(), whole), "backup", ".part");
         try {

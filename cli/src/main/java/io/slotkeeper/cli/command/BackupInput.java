@@ -20,21 +20,21 @@ final class BackupInput {
             arity = "1..*",
             paramLabel = "BACKUP",
             description =
-                    "A backup directory, s3://BUCKET/PREFIX, an archive, or - for standard input. Of a series of backups, the newest is used."
-                            + " Or any number of RDB files.")
+                    "Backup directory, s3://BUCKET/PREFIX, archive, RDB files, or - for standard input. If"
+                        + " the location holds several backups, the newest is used.")
     List<String> locations;
 
     @Option(
             names = "--buffer",
             paramLabel = "DIRECTORY",
             description =
-                    "Where piped input is stored temporarily. Default: the system's directory for temporary files.")
+                    "Directory for buffering piped input. Default: the system's temporary directory.")
     Path buffer;
 
     @Mixin
     StorageFlags storageFlags;
 
-    /** Work on an opened backup. */
+    /** An action on an opened backup. */
     interface Action {
         void run(BackupSource source) throws IOException, InterruptedException;
     }

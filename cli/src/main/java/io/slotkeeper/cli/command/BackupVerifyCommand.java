@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup verify",
         description =
-                "Reads a backup or RDB files to the end and checks format, checksums and slot coverage. It needs no cluster.")
+                "Checks the format, checksums and slot coverage of a backup or of RDB files. Needs no cluster.")
 public final class BackupVerifyCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;

@@ -26,8 +26,8 @@ import picocli.CommandLine.TypeConversionException;
         name = "certs",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes certificates by which agents and coordinators know each other, and an authority that signs them.",
-            "Run it again with the same --dir for further hosts, and to renew certificates: each is made anew."
+            "Creates a CA, and certificates for mutual TLS between agents and coordinators.",
+            "Run it again with the same --dir to add hosts or to renew certificates."
         })
 public final class CertsCommand implements Callable<Integer> {
     @Spec
@@ -38,8 +38,8 @@ public final class CertsCommand implements Callable<Integer> {
             paramLabel = "DIR",
             defaultValue = "certs",
             description =
-                    "Holds the authority, ca.crt and ca.key, and NAME.crt and NAME.key for each name. Keep ca.key away from"
-                            + " the cluster: whoever has it is a coordinator. Default: ${DEFAULT-VALUE}.")
+                    "Directory for ca.crt, ca.key, NAME.crt and NAME.key. Keep ca.key off the cluster's"
+                        + " hosts: it can issue coordinator certificates. Default: ${DEFAULT-VALUE}.")
     Path dir;
 
     @Option(
@@ -47,15 +47,15 @@ public final class CertsCommand implements Callable<Integer> {
             paramLabel = "NAME[=ADDRESS,…]",
             converter = Member.Converter.class,
             description =
-                    "A coordinator, with host names and IP addresses by which clients of its REST interface know it;"
-                            + " repeatable.")
+                    "Issues a coordinator certificate, with the host names and IP addresses that REST"
+                        + " clients use. Repeatable.")
     List<Member> coordinators = List.of();
 
     @Option(
             names = "--for-agent",
             paramLabel = "NAME[=ADDRESS,…]",
             converter = Member.Converter.class,
-            description = "An agent, with addresses of its host; repeatable. Several agents may share one.")
+            description = "Issues an agent certificate, with the addresses of its host; agents may share one. Repeatable.")
     List<Member> agents = List.of();
 
     @Option(
@@ -63,10 +63,10 @@ public final class CertsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "397",
             converter = CountConverter.Days.class,
-            description = "How long the new certificates are valid, 1 to 3650. Default: ${DEFAULT-VALUE}.")
+            description = "Validity of the new certificates in days, 1 to 3650. Default: ${DEFAULT-VALUE}.")
     int days;
 
-    /** Who gets a certificate. */
+    /** The subject of a certificate. */
     record Member(String name, List<String> addresses) {
         static final class Converter implements ITypeConverter<Member> {
             private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
@@ -79,7 +79,8 @@ public final class CertsCommand implements Callable<Integer> {
                 if (!NAME.matcher(name).matches() || name.equals("ca") || name.startsWith(".")) {
                     throw new TypeConversionException(
                             "'" + name
-                                    + "' names no certificate: use 1 to 63 letters, digits, dots, dashes and underscores, and not ca");
+                                    + "' is not a valid certificate name: use 1 to 63 letters, digits, dots, dashes and"
+                        + " underscores; the name ca is reserved");
                 }
                 List<String> addresses = parts.length == 1
                         ? List.of()
@@ -103,7 +104,8 @@ public final class CertsCommand implements Callable<Integer> {
         if (all.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Say who needs a certificate, for example: --for-coordinator c1=10.0.0.1 --for-agent a1=10.0.0.4");
+                    "Name at least one certificate to issue, for example: --for-coordinator c1=10.0.0.1"
+                        + " --for-agent a1=10.0.0.4");
         }
         Set<String> names = new HashSet<>();
         all.stream()
@@ -113,7 +115,7 @@ public final class CertsCommand implements Callable<Integer> {
                 .ifPresent(twice -> {
                     throw new ParameterException(
                             spec.commandLine(),
-                            "Two certificates would be called " + twice + ": give each a name of its own.");
+                            "The certificate name " + twice + " is used twice. Give each certificate a unique name.");
                 });
         Terminal terminal = Terminal.of(spec);
         try (Authority authority = Authority.in(dir)) {

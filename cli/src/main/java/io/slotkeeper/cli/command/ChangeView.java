@@ -9,18 +9,18 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Frames of the stream for people: one line for each shard that changed. */
+/** Formats frames of the slot map stream as text, with one line per changed shard. */
 public final class ChangeView {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
-    // As wide as the longest usual values, so that the lines stay under each other and fit 100 columns.
+    // The widths fit the longest common values, so that lines align and stay within 100 columns.
     private static final int VERSION_WIDTH = 5;
     private static final int CAUSE_WIDTH = 20;
     private static final int STATE_WIDTH = 14;
 
     private ChangeView() {}
 
-    /** The lines of a frame, each with a line break; the time is that of its arrival. */
+    /** Returns the lines for a frame, each ending with a line break. The timestamp is the frame's arrival time. */
     public static String lines(Terminal terminal, JsonNode frame) {
         String type = Json.text(frame.path("type"));
         return switch (type) {

@@ -13,9 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that asks a coordinator and prints the answer. */
+/** Base class of commands that send a request to a coordinator and print the response. */
 abstract class ClientCommand implements Callable<Integer> {
-    /** A leader that is just being elected may take this long before it starts on a request. */
+    /** Added to request timeouts, because a leader election can delay a request by this long. */
     static final Duration ANSWER_SLACK = Duration.ofSeconds(15);
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -40,16 +40,16 @@ abstract class ClientCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Asks and prints. */
+    /** Sends the request and prints the response. */
     abstract void run(CoordinatorClient client, Terminal terminal);
 
-    /** What a coordinator says beside its answer goes where it does not mix with that. */
+    /** Prints the warnings of a response to standard error, so that they do not mix with the result. */
     static void warn(Terminal terminal, JsonNode answer) {
         Json.elements(answer.path("warnings"))
                 .forEach(warning -> terminal.message("Warning: " + Json.text(warning.path("text"))));
     }
 
-    /** Milliseconds of a time for which a node may stand still or its writes may wait. */
+    /** Checks that the duration of a node hang or write pause is 100 ms to 60 s, and returns it in milliseconds. */
     final long millis(String flag, Duration value) {
         if (value.compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
             throw new ParameterException(
@@ -58,7 +58,7 @@ abstract class ClientCommand implements Callable<Integer> {
         return value.toMillis();
     }
 
-    /** Waits before the coordinator is asked again. */
+    /** Sleeps for one polling interval. */
     static void pause(String ifInterrupted) {
         try {
             Thread.sleep(POLL_MILLIS);

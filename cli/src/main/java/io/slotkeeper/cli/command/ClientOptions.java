@@ -11,7 +11,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code --coordinator}: whom to ask. */
+/** The flags that select the coordinators and authenticate to them. */
 final class ClientOptions {
     @Option(
             names = "--coordinator",
@@ -19,22 +19,20 @@ final class ClientOptions {
             split = ",",
             defaultValue = "http://127.0.0.1:8080",
             converter = UrlConverter.class,
-            description = "Coordinator to ask; repeatable, or a comma list: the next is tried when one is down."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Comma-separated coordinator URLs, tried in order. Default: ${DEFAULT-VALUE}.")
     List<URI> coordinators;
 
     @Option(
             names = "--api-token-file",
             paramLabel = "FILE",
-            description = "Holds the token for the coordinators in one line; else SLOTKEEPER_API_TOKEN, else none.")
+            description = "File with the API token. Default: SLOTKEEPER_API_TOKEN, if set.")
     Path apiTokenFile;
 
     @Option(
             names = "--api-ca-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the authorities of the coordinators' certificates, for https; else those that Java"
-                            + " trusts.")
+                    "CA certificates (PEM) for https. Default: Java's trust store.")
     Path apiCaFile;
 
     CoordinatorClient client() {
@@ -42,7 +40,7 @@ final class ClientOptions {
                 coordinators, ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), apiCaFile));
     }
 
-    /** Base addresses; {@code HOST:PORT} is one, too. */
+    /** Parses a base URL. A bare {@code HOST:PORT} means {@code http}. */
     static final class UrlConverter implements ITypeConverter<URI> {
         private static final Set<String> SCHEMES = Set.of("http", "https");
 
@@ -64,7 +62,7 @@ final class ClientOptions {
         }
 
         private static String explain(String value) {
-            return "'" + value + "' is not a coordinator's address: write http://HOST:PORT";
+            return "'" + value + "' is not a coordinator URL: use http://HOST:PORT";
         }
     }
 }

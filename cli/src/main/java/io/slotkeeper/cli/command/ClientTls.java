@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
-/** Encryption of connections that a command opens itself. */
+/** Creates TLS contexts for the Redis connections that a command opens itself. */
 public final class ClientTls {
     private ClientTls() {}
 
     /**
-     * Reads PEM files.
+     * Creates a client context from PEM files.
      *
-     * @param flag that asks for encryption
-     * @param authorities may be null, for those that Java trusts
-     * @param certificate may be null, for none
-     * @param key of that certificate
+     * @param flag the flag that enabled TLS, for the error message
+     * @param authorities the CA certificates, or null for Java's trust store
+     * @param certificate the client certificate, or null for none
+     * @param key the private key of the client certificate
      */
     public static SSLContext context(String flag, Path authorities, Path certificate, Path key) {
         try {
@@ -33,7 +33,7 @@ public final class ClientTls {
             return ((JdkSslContext) client.build()).context();
         } catch (SSLException | IllegalArgumentException e) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "The files for " + flag + " cannot be used together: " + e.getMessage() + ".", e);
+                    ExitCode.USAGE, "Cannot use the TLS files for " + flag + ": " + e.getMessage() + ".", e);
         }
     }
 }

@@ -13,14 +13,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "coordinator add",
         description =
-                "Adds a coordinator to the group while that works, or tells it that one has moved to another address.")
+                "Adds a coordinator to the running Raft group, or updates the address of a coordinator that has moved.")
 public final class CoordinatorAddCommand extends ClientCommand {
-    /** The new one takes the log first. */
+    /** Leaves time for the new coordinator to catch up with the Raft log. */
     static final Duration DEADLINE = Duration.ofSeconds(45);
 
     @Parameters(
             paramLabel = "ID=HOST:PORT",
-            description = "Its --id and its Raft address. It must run already: it waits, and says so.")
+            description = "The coordinator's --id and Raft address. The coordinator must already be running.")
     String coordinator;
 
     @Override
@@ -28,7 +28,7 @@ public final class CoordinatorAddCommand extends ClientCommand {
         int sign = coordinator.indexOf('=');
         if (sign < 1) {
             throw new ParameterException(
-                    spec.commandLine(), "'" + coordinator + "' is not a coordinator: write ID=HOST:PORT.");
+                    spec.commandLine(), "'" + coordinator + "' is not a valid coordinator: use ID=HOST:PORT.");
         }
         String id = coordinator.substring(0, sign).strip();
         String address = coordinator.substring(sign + 1).strip();

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** {@code slotkeeper coordinator list}. */
 @Command(
         name = "coordinator list",
-        description = "Lists the coordinators of the group, and those that wait to be added.")
+        description = "Lists the coordinators in the Raft group, and those waiting to be added.")
 public final class CoordinatorListCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

@@ -10,9 +10,9 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper coordinator remove}. */
 @Command(
         name = "coordinator remove",
-        description = "Takes a coordinator out of the group while that works. If it runs it ends by itself.")
+        description = "Removes a coordinator from the running Raft group. The removed coordinator exits.")
 public final class CoordinatorRemoveCommand extends ClientCommand {
-    @Parameters(paramLabel = "ID", description = "Its --id.")
+    @Parameters(paramLabel = "ID", description = "The coordinator's --id.")
     String coordinator;
 
     @Override

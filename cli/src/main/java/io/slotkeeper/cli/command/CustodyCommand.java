@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** What {@code adopt}, {@code observe} and {@code release} have in common: they ask, and follow it to its end. */
+/**
+ * Base class of {@code adopt}, {@code observe} and {@code release}. Requests a change of management mode and waits
+ * until it completes.
+ */
 abstract class CustodyCommand extends ClientCommand {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(60);
     private static final Set<String> ON_THE_WAY = Set.of("taking-over", "handing-back", "waiting");
@@ -22,7 +25,7 @@ abstract class CustodyCommand extends ClientCommand {
     @Option(
             names = "--dry-run",
             fallbackValue = "true",
-            description = "Only shows what would be done, or what speaks against it.")
+            description = "Only shows what would be done, or what prevents it.")
     boolean dryRun;
 
     CustodyCommand(String wish, Set<String> reached) {
@@ -38,7 +41,7 @@ abstract class CustodyCommand extends ClientCommand {
             if (!reached.contains(Json.text(status.path("phase")))) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "The cluster is " + Json.text(status.path("phase")) + " now: see `slotkeeper history`.");
+                        "The cluster is now in phase " + Json.text(status.path("phase")) + ". See `slotkeeper history` for the reason.");
             }
             if (!output.json()) {
                 terminal.line(Json.text(status.path("text")));
@@ -60,7 +63,7 @@ abstract class CustodyCommand extends ClientCommand {
         long deadline = System.nanoTime() + END_TIMEOUT.toNanos();
         JsonNode status = Json.parse(client.get("/v1/status"));
         while (ON_THE_WAY.contains(Json.text(status.path("phase"))) && System.nanoTime() < deadline) {
-            pause("Interrupted. It goes on: look at `slotkeeper status`.");
+            pause("Interrupted. The coordinators continue the change; see `slotkeeper status`.");
             status = Json.parse(client.get("/v1/status"));
         }
         return status;

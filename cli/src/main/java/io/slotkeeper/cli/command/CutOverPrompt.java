@@ -7,8 +7,8 @@ import java.nio.charset.Charset;
 import java.util.function.Consumer;
 
 /**
- * Waits for the confirmation of an import's cut-over. A script confirms with any line. On a terminal the operator has to type a word, because a stray
- * Enter would stop all writes to the source.
+ * Waits for the operator to confirm the cutover of an import. A script confirms with any line. On a terminal the
+ * operator has to type a word, because a stray Enter would stop all writes to the source.
  *
  * @param terminal whether the input is a terminal
  * @param messages receives the prompts
@@ -21,7 +21,10 @@ record CutOverPrompt(BufferedReader input, boolean terminal, Consumer<String> me
                 new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())), isTerminal(), messages);
     }
 
-    /** Java cannot test standard input alone, and the output is often piped into a log. */
+    /**
+     * Returns whether standard input is a terminal. It runs a shell, because Java can only test input and output
+     * together, and the output is often piped into a log.
+     */
     private static boolean isTerminal() {
         try {
             return new ProcessBuilder("sh", "-c", "test -t 0")
@@ -38,7 +41,7 @@ record CutOverPrompt(BufferedReader input, boolean terminal, Consumer<String> me
         }
     }
 
-    /** Waits on a thread of its own. */
+    /** Prints the prompt, and waits for the confirmation on a separate thread. */
     void start(Runnable onConfirmation) {
         messages.accept(terminal ? PROMPT : "Press Enter to cut over, now or later.");
         Thread thread = new Thread(
@@ -52,7 +55,7 @@ record CutOverPrompt(BufferedReader input, boolean terminal, Consumer<String> me
         thread.start();
     }
 
-    /** Returns false if the input ends first. */
+    /** Blocks until the confirmation arrives. Returns false if the input ends first. */
     boolean awaitConfirmation() {
         try {
             for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -62,7 +65,7 @@ record CutOverPrompt(BufferedReader input, boolean terminal, Consumer<String> me
                 messages.accept(PROMPT);
             }
         } catch (IOException e) {
-            messages.accept("Standard input cannot be read (" + e.getMessage() + "): use --cut-over.");
+            messages.accept("Cannot read standard input (" + e.getMessage() + "). Use --cut-over instead.");
         }
         return false;
     }

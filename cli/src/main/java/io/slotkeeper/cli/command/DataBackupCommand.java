@@ -31,8 +31,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "backup",
         description =
-                "Saves all keys, functions, and declared users and settings: one RDB for each shard, taken from a replica that is"
-                        + " in sync if there is one, and a manifest. `backup verify` checks a backup.")
+                "Backs up all keys and functions, and the managed users and settings. Takes one RDB per"
+                        + " shard, from an in-sync replica if there is one.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
 
@@ -40,7 +40,7 @@ public final class DataBackupCommand extends ClientCommand {
             names = "--to",
             required = true,
             paramLabel = "LOCATION",
-            description = "A new or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
+            description = "New or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
     String to;
 
     @Option(
@@ -48,7 +48,8 @@ public final class DataBackupCommand extends ClientCommand {
             paramLabel = "NUMBER",
             converter = CountConverter.Backups.class,
             description =
-                    "Store the backup in a subfolder named after its time, then delete all but this many of the newest backups there, 1 to 10000.")
+                    "Stores the backup in a timestamped subfolder, and keeps only this many of the newest"
+                        + " backups there, 1 to 10000.")
     Integer keep;
 
     @Option(
@@ -57,7 +58,7 @@ public final class DataBackupCommand extends ClientCommand {
             defaultValue = "0",
             converter = ByteSizeConverter.class,
             description =
-                    "Bytes per second from all nodes together, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
+                    "Total bytes per second, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
     long throttle;
 
     @Mixin
@@ -82,7 +83,7 @@ public final class DataBackupCommand extends ClientCommand {
         }
         if (keep != null && to.equals(PIPE)) {
             throw new ParameterException(
-                    spec.commandLine(), "--keep needs a directory or a bucket; leave it out with --to -.");
+                    spec.commandLine(), "--keep needs a directory or a bucket, so it cannot be used with --to -.");
         }
         Backup backup = new Backup(client, tls.access(login), throttle, terminal::message);
         try (Storage storage = storageFlags.open(environment)) {
@@ -95,11 +96,11 @@ public final class DataBackupCommand extends ClientCommand {
                 saveAndPrune(backup, new BackupShelf(storage.folder(to)), terminal);
             }
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
-            throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file; name a directory.", e);
+            throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file, not a directory.", e);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The backup cannot be written to " + to + ": " + StorageFlags.describe(e) + ".",
+                    "Cannot write the backup to " + to + ": " + StorageFlags.describe(e) + ".",
                     e);
         }
     }
@@ -136,8 +137,7 @@ public final class DataBackupCommand extends ClientCommand {
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         if (contents.otherDatabases() > 0) {
-            terminal.message("Warning: " + contents.otherDatabases()
-                    + " keys are in other databases than 0. They are saved, but `restore` cannot restore them.");
+            terminal.message("Warning: " + contents.otherDatabases() + " keys are in databases other than 0. They are saved, but `restore` cannot restore them.");
         }
         terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, "
                 + Units.bytes(manifest.bytes()) + ", to " + location + ".");

@@ -32,8 +32,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "restore",
         description =
-                "Restores a backup into an empty cluster with any number of shards, or restores chosen keys into a running one."
-                        + " It checks the whole backup before it changes anything.")
+                "Restores a backup into an empty cluster with any number of shards, or selected keys"
+                        + " into a cluster in use. Verifies the whole backup first.")
 public final class DataRestoreCommand extends ClientCommand {
     @Mixin
     BackupInput input;
@@ -42,7 +42,7 @@ public final class DataRestoreCommand extends ClientCommand {
             names = "--match",
             paramLabel = "PATTERN",
             description =
-                    "Restore only keys that match this pattern, as in SCAN, such as 'user:*'. The cluster may hold other keys.")
+                    "Restores only keys that match this SCAN pattern, such as 'user:*'. The cluster need not be empty.")
     String match;
 
     @Option(
@@ -50,49 +50,51 @@ public final class DataRestoreCommand extends ClientCommand {
             paramLabel = "SHARD",
             split = ",",
             description =
-                    "Restore only the slots that this shard owns; if it owns none, those that it owned in the backup. The cluster may hold other keys.")
+                    "Restores only this shard's slots: its current ones, or else those in the backup. The"
+                        + " cluster need not be empty.")
     List<String> shards = new ArrayList<>();
 
     @Option(
             names = "--slots",
             paramLabel = "SLOTS",
-            description = "Restore only these slots, such as 7,100-199. The cluster may hold other keys.")
+            description = "Restores only these slots, such as 7,100-199. The cluster need not be empty.")
     String slots;
 
     @Option(
             names = "--resume",
             fallbackValue = "true",
             description =
-                    "Continue an interrupted restore: add the keys, functions, users and settings that are missing.")
+                    "Continues an interrupted restore by adding the missing keys, functions, users and settings.")
     boolean resume;
 
     @Option(
             names = "--replace",
             fallbackValue = "true",
-            description = "Overwrite what already exists. By default it stays unchanged.")
+            description = "Overwrites existing data instead of keeping it.")
     boolean replace;
 
     @Option(
             names = "--skip-other-databases",
             fallbackValue = "true",
-            description = "Leave out the keys of databases other than 0.")
+            description = "Skips keys in databases other than 0.")
     boolean skipOtherDatabases;
 
     @Option(
             names = "--skip-setting",
             paramLabel = "NAME",
             split = ",",
-            description = "Do not restore this declared setting, such as maxmemory.")
+            description = "Skips this managed setting, such as maxmemory.")
     List<String> skippedSettings = new ArrayList<>();
 
     @Option(
             names = "--force",
             fallbackValue = "true",
             description =
-                    "Restore although the checks object, for example to values that the servers cannot hold or to a maxmemory that evicts keys.")
+                    "Restores even if a check fails, for example for unsupported values or a maxmemory that"
+                        + " would evict keys.")
     boolean force;
 
-    @Option(names = "--dry-run", fallbackValue = "true", description = "Run all checks and change nothing.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only runs the checks.")
     boolean dryRun;
 
     @Mixin
@@ -142,7 +144,10 @@ public final class DataRestoreCommand extends ClientCommand {
         return Stream.of(Flag.values()).filter(given::get).collect(Collectors.toSet());
     }
 
-    /** After {@code reassign}, a lost shard owns no slots, and only the backup knows which ones it had. */
+    /**
+     * Returns the slots of a shard. After {@code reassign}, a lost shard owns no slots, and only the backup records
+     * which ones it had.
+     */
     private SlotSet slotsOf(String id, CoordinatorClient client, BackupSource source, Terminal terminal) {
         for (ShardMap.Shard shard : ShardMap.of(client).shards()) {
             if (shard.id().equals(id)) {

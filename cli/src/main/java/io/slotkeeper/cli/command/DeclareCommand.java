@@ -5,11 +5,11 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.Terminal;
 import java.util.Map;
 
-/** A command that declares an ACL user or a setting for all nodes, or ends that. */
+/** Base class of commands that set or remove a managed ACL user, setting or function library on all nodes. */
 abstract class DeclareCommand extends ClientCommand {
     static final String PATH = "/v1/declared";
 
-    /** What is sent. */
+    /** Returns the request body. */
     abstract Map<String, Object> request();
 
     @Override

@@ -13,19 +13,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description =
-                "Makes a node safe to stop: a primary is switched over without losing an acknowledged write, and the"
-                        + " node is not promoted until it has restarted and is in sync.")
+                "Makes a node safe to stop: a primary is switched over without losing acknowledged"
+                        + " writes. The node is not promoted until it has restarted and is in sync.")
 public final class DrainCommand extends MaintenanceCommand {
-    @Parameters(paramLabel = "NODE", description = "Node id or agent name.")
+    @Parameters(paramLabel = "NODE", description = "Node ID or agent name.")
     String node;
 
     @Option(
             names = "--undo",
             fallbackValue = "true",
-            description = "Lets the node be promoted again without a restart.")
+            description = "Makes the node eligible for promotion again without a restart.")
     boolean undo;
 
-    @Option(names = "--dry-run", fallbackValue = "true", description = "Only says whether it can be done.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only checks whether the node can be drained.")
     boolean dryRun;
 
     @Option(
@@ -33,8 +33,8 @@ public final class DrainCommand extends MaintenanceCommand {
             paramLabel = "DURATION",
             defaultValue = "2s",
             converter = DurationConverter.class,
-            description = "How long the writes of a primary may stay paused before everything is undone, 100ms to 60s."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Longest write pause before the switchover is rolled back, 100ms to 60s."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration timeout;
 
     @Override
@@ -47,7 +47,7 @@ public final class DrainCommand extends MaintenanceCommand {
         if (undo && dryRun) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--undo changes nothing on the node, so it has no dry run. Give only one of them.");
+                    "--undo and --dry-run cannot be combined. Use only one of them.");
         }
         return undo ? Map.of("undo", true) : Map.of("timeoutMillis", millis("--timeout", timeout), "dryRun", dryRun);
     }

@@ -8,9 +8,9 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper drain-shard}. */
 @Command(
         name = "drain-shard",
-        description = "Moves all slots of a shard to the others, so that it can be removed; clients go on meanwhile.")
+        description = "Migrates all slots of a shard to the other shards online, so that the shard can be removed.")
 public final class DrainShardCommand extends SlotOperationCommand {
-    @Parameters(paramLabel = "SHARD", description = "Shard that gives its slots away.")
+    @Parameters(paramLabel = "SHARD", description = "Shard to drain.")
     String shard;
 
     @Mixin

@@ -34,9 +34,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drill",
         description =
-                "Makes faults in a running, healthy cluster on purpose, one after the other, and prints how long writes"
-                        + " were held up and what was lost. Only where coordinators and agents run with --allow-drills, as in a"
-                        + " quickstart. Says first what it will do.")
+                "Injects faults into a healthy cluster one at a time, and reports the write outage and"
+                        + " data loss of each. Coordinators and agents must run with --allow-drills, as they do"
+                        + " in a quickstart.")
 public final class DrillCommand extends ClientCommand {
     private static final List<DrilledFault> USUAL = List.of(
             DrilledFault.CRASH_PRIMARY,
@@ -49,15 +49,15 @@ public final class DrillCommand extends ClientCommand {
             paramLabel = "FAULT",
             arity = "0..*",
             description = {
-                "crash-primary, crash-replica: kill -9 of a process;",
-                "hang-primary, hang-replica: SIGSTOP, and SIGCONT after --hang-for;",
-                "switchover; kill-agent: the primary's agent ends itself;",
-                "hand-over-leader, kill-leader: of the coordinators, where there are 3 or 5.",
-                "Without any: crash-primary hang-primary crash-replica hang-replica switchover."
+                "crash-primary, crash-replica: kill -9 the Redis process;",
+                "hang-primary, hang-replica: SIGSTOP it for --hang-for;",
+                "switchover: planned switchover; kill-agent: kill the primary's agent;",
+                "hand-over-leader, kill-leader: change the leader of 3 or 5 coordinators.",
+                "Default: crash-primary hang-primary crash-replica hang-replica switchover."
             })
     List<String> faults = List.of();
 
-    @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to drill. Default: the first one.")
+    @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to drill. Default: the first shard.")
     String shard;
 
     @Option(
@@ -65,15 +65,15 @@ public final class DrillCommand extends ClientCommand {
             paramLabel = "DURATION",
             defaultValue = "5s",
             converter = DurationConverter.class,
-            description = "How long a process stays stopped, 100ms to 60s; its agent ends that, whoever dies meanwhile."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "How long a hang lasts, 100ms to 60s. The process resumes even if its agent dies."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration hangFor;
 
     @Option(
             names = "--bound",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "How long writes may be held up. Default: 4s for hang-primary, 1s for all others.")
+            description = "Longest acceptable write outage. Default: 4s for hang-primary, otherwise 1s.")
     Duration bound;
 
     @Option(
@@ -81,16 +81,16 @@ public final class DrillCommand extends ClientCommand {
             paramLabel = "DURATION",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "How long the cluster may take to be healthy again after a fault. Default: ${DEFAULT-VALUE}.")
+            description = "Timeout for the cluster to become healthy after a fault. Default: ${DEFAULT-VALUE}.")
     Duration settle;
 
     @Option(
             names = "--dry-run",
             fallbackValue = "true",
-            description = "Say what would be done, ask whether it could be, and do nothing.")
+            description = "Only shows the plan and checks that each fault is allowed.")
     boolean dryRun;
 
-    @Option(names = "--yes", fallbackValue = "true", description = "Do not ask. Needed where there is no terminal.")
+    @Option(names = "--yes", fallbackValue = "true", description = "Skips the confirmation. Required without a terminal.")
     boolean yes;
 
     @Mixin
@@ -122,7 +122,10 @@ public final class DrillCommand extends ClientCommand {
         }
     }
 
-    /** By hand: picocli calls the first word that a converter refuses superfluous, and does not say what is wrong with it. */
+    /**
+     * Parses a fault name by hand. If a converter rejected the first name, picocli would report an unmatched argument
+     * without the reason.
+     */
     private DrilledFault fault(String label) {
         return DrilledFault.of(label)
                 .orElseThrow(() -> new ParameterException(
@@ -137,7 +140,7 @@ public final class DrillCommand extends ClientCommand {
     private void checkRanges() {
         millis("--hang-for", hangFor);
         if (bound != null && bound.isZero()) {
-            throw new ParameterException(spec.commandLine(), "--bound is 0: nothing is that fast. Use 1ms or more.");
+            throw new ParameterException(spec.commandLine(), "--bound is 0; it must be at least 1ms.");
         }
     }
 
@@ -148,7 +151,7 @@ public final class DrillCommand extends ClientCommand {
             }
             return;
         }
-        terminal.line(dryRun ? "Would be done, in this order:" : "Will be done, in this order:");
+        terminal.line(dryRun ? "Would inject these faults, in this order:" : "Will inject these faults, in this order:");
         terminal.block(drill.plan().render(terminal.ansi()));
         terminal.line(drill.writers());
     }
@@ -160,16 +163,19 @@ public final class DrillCommand extends ClientCommand {
         if (!isInteractive()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "Nothing was done: there is no terminal to ask at. Say --yes when these faults are wanted, or"
-                            + " --dry-run to see them only.");
+                    "Nothing was done: there is no terminal to confirm on. Add --yes to inject these"
+                        + " faults, or --dry-run to only list them.");
         }
-        terminal.message("These faults hit a running cluster. Type yes to go on:");
+        terminal.message("These faults affect a running cluster. Type yes to continue:");
         if (!"yes".equals(answer().strip())) {
             throw new CommandFailure(ExitCode.FAILED, "Nothing was done.");
         }
     }
 
-    /** System.console() cannot tell: since JDK 22 there always is one. */
+    /**
+     * Returns whether a terminal is attached. {@code System.console()} cannot be used, because it is never null since
+     * JDK 22.
+     */
     private static boolean isInteractive() {
         try (org.jline.terminal.Terminal screen =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
@@ -203,7 +209,7 @@ public final class DrillCommand extends ClientCommand {
                     ExitCode.BOUND_BROKEN, "Stopped: " + report.failure().get() + ".");
         }
         if (!output.json()) {
-            terminal.line(terminal.paint(Style.GOOD, "All within their bounds; the cluster is healthy."));
+            terminal.line(terminal.paint(Style.GOOD, "All faults stayed within their bounds; the cluster is healthy."));
         }
     }
 }

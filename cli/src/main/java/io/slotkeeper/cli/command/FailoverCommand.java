@@ -8,13 +8,13 @@ import picocli.CommandLine.Option;
 /** {@code slotkeeper failover}. */
 @Command(
         name = "failover",
-        description = "Promotes a replica at once. Writes that it has not received yet are lost: for a healthy primary"
-                + " use switchover.")
+        description = "Promotes a replica immediately, losing any writes that it has not received. Use"
+                        + " switchover if the primary is healthy.")
 public final class FailoverCommand extends PromotionCommand {
     @Option(
             names = "--dry-run",
             fallbackValue = "true",
-            description = "Only say who would be promoted, how old its data is and what is lost.")
+            description = "Only shows which replica would be promoted, the age of its data, and the estimated loss.")
     boolean dryRun;
 
     /** For picocli. */
@@ -29,7 +29,7 @@ public final class FailoverCommand extends PromotionCommand {
 
     @Override
     void complete(Map<String, Object> request) {
-        // A failover has no deadline of its own: nothing is paused that would have to be undone.
+        // A failover has no timeout: it pauses no writes, so there is nothing to roll back.
         if (dryRun) {
             request.put("dryRun", true);
         }

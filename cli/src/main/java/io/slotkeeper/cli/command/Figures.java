@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The figures of a history entry for people: phases first, in the order in which they happen. */
+/** Formats the stats of a history event. Phase durations come first, in the order in which the phases run. */
 final class Figures {
     private static final List<String> PHASES =
             List.of("detectMicros", "commitMicros", "promoteMicros", "publishMicros", "blockedMicros");
-    /** The text of the entry says it. */
+    /** Left out, because the event's text already contains the epoch. */
     private static final String EPOCH = "epoch";
 
     private Figures() {}
@@ -41,7 +41,7 @@ final class Figures {
         return name.endsWith("Bytes") ? words(name, "Bytes") + " " + Units.bytes(value) : words(name, "") + " " + value;
     }
 
-    /** {@code estimatedLossBytes} becomes {@code estimated loss}. */
+    /** Converts a field name to a label: {@code estimatedLossBytes} becomes {@code estimated loss}. */
     private static String words(String name, String unit) {
         String bare = name.substring(0, name.length() - unit.length());
         return bare.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);

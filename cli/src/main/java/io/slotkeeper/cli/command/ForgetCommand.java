@@ -9,9 +9,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description =
-                "Takes nodes that are gone for good out of the cluster and its list of nodes. Their agents must be stopped.")
+                "Removes permanently lost nodes from the cluster and its node list. Their agents must be stopped.")
 public final class ForgetCommand extends OperationCommand {
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Replicas or spare nodes, by agent name or node id.")
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Agent names or node IDs of replicas or spare nodes.")
     List<String> nodes;
 
     @Override

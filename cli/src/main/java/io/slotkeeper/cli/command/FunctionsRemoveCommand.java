@@ -5,9 +5,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code slotkeeper functions remove}. */
-@Command(name = "functions remove", description = "Removes a library of functions from all shards.")
+@Command(name = "functions remove", description = "Deletes a function library from all shards.")
 public final class FunctionsRemoveCommand extends DeclareCommand {
-    @Parameters(paramLabel = "NAME", description = "The library.")
+    @Parameters(paramLabel = "NAME", description = "Library name.")
     String name;
 
     @Override

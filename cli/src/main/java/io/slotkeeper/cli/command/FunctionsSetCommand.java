@@ -18,12 +18,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "functions set",
         description =
-                "Declares a library of functions for all shards, also those that are formed later; the one of the same"
-                        + " name is replaced. For Redis 7 and later.")
+                "Loads or replaces a function library on all current and future shards. Requires Redis 7 or later.")
 public final class FunctionsSetCommand extends DeclareCommand {
     @Parameters(
             paramLabel = "FILE",
-            description = "The code, as FUNCTION LOAD takes it; it begins with #!lua name=NAME.")
+            description = "Library code as for FUNCTION LOAD, starting with #!lua name=NAME.")
     Path file;
 
     @Override
@@ -36,7 +35,7 @@ public final class FunctionsSetCommand extends DeclareCommand {
             if (name.isEmpty()) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        file + " is no library of functions: its first line has to be #!lua name=NAME.");
+                        file + " is not a function library: its first line must be #!lua name=NAME.");
             }
             return Map.of("function", name, "code", code);
         } catch (MalformedEncodingException e) {

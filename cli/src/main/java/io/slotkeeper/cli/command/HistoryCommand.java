@@ -9,14 +9,14 @@ import picocli.CommandLine.Option;
 /** {@code slotkeeper history}. */
 @Command(
         name = "history",
-        description = "Lists what was decided, why, how long each phase took and what it cost; newest last.")
+        description = "Lists recent events, newest last, with their reason, phase durations and estimated data loss.")
 public final class HistoryCommand extends ClientCommand {
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "20",
             converter = CountConverter.Entries.class,
-            description = "How many of the newest entries, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+            description = "Number of events, 1 to 1000. Default: ${DEFAULT-VALUE}.")
     int limit;
 
     @Override

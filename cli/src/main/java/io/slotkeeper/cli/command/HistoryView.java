@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Function;
 
-/** {@code GET /v1/history} for people. */
+/** Formats the response of {@code GET /v1/history} as a table. */
 public final class HistoryView {
     private static final ZoneId ZONE = ZoneId.systemDefault();
     private static final DateTimeFormatter TIME =
@@ -24,10 +24,10 @@ public final class HistoryView {
 
     static void print(Terminal terminal, JsonNode answer) {
         Table table = table(answer, HistoryView::sentence);
-        terminal.block(table.isEmpty() ? "Nothing has happened yet.\n" : table.render(terminal.ansi()));
+        terminal.block(table.isEmpty() ? "The history is empty.\n" : table.render(terminal.ansi()));
     }
 
-    /** A table of entries; for those with phases their durations stand for the text. */
+    /** Returns a compact table, in which a promotion shows its phase durations instead of its text. */
     public static Table brief(JsonNode answer) {
         return table(answer, entry -> {
             String figures = Figures.of(entry.path("figures"));
@@ -48,7 +48,7 @@ public final class HistoryView {
         return table;
     }
 
-    /** The entry's text and its figures. */
+    /** Returns the event's text, followed by its stats. */
     static String sentence(JsonNode entry) {
         String figures = Figures.of(entry.path("figures"));
         String text = Json.text(entry.path("text"));

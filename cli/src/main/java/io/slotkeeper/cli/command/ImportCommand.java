@@ -30,63 +30,62 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "import",
         description =
-                "Copies a running server, Sentinel group or cluster into this empty cluster, follows its changes, and cuts"
-                        + " over when you confirm: the source then refuses writes, and the command exits when the last write"
-                        + " has arrived.")
+                "Copies a running server, Sentinel group or cluster into this empty cluster, and"
+                        + " replicates its changes. On confirmation it cuts over: the source rejects writes, and"
+                        + " the command exits after the last write has arrived.")
 public final class ImportCommand extends ClientCommand {
     @Parameters(
             paramLabel = "SOURCE",
             converter = AddressConverter.class,
-            description = "redis://HOST:PORT, or rediss:// for TLS. A Sentinel, or any node of a cluster, will do.")
+            description = "redis://HOST:PORT, or rediss:// for TLS, of a server, a Sentinel or any cluster node.")
     SourceAddress source;
 
     @Option(
             names = "--cut-over",
             fallbackValue = "true",
-            description = "Cut over as soon as all is here, without waiting for a confirmation.")
+            description = "Cuts over as soon as the import is in sync, without confirmation.")
     boolean cutOver;
 
     @Option(
             names = "--resume",
             fallbackValue = "true",
-            description = "Go on with an import that has ended in the middle. Keys that the source does not have are"
-                    + " deleted.")
+            description = "Continues an interrupted import. Deletes keys that the source does not have.")
     boolean resume;
 
     @Option(
             names = "--accept-data-loss",
             fallbackValue = "true",
-            description = "With --resume: follow the source although it may have lost data that was already imported."
-                    + " That data is deleted from the cluster.")
+            description = "With --resume, continues even if the source may have lost imported data. That data is"
+                        + " deleted from the cluster.")
     boolean acceptDataLoss;
 
     @Option(
             names = "--verify",
             fallbackValue = "true",
-            description = "Compare type, TTL and content of all keys before the cut-over, and do not cut over if any"
-                    + " differ. On a cluster that already holds keys: only compare.")
+            description = "Compares the type, TTL and value of all keys, and refuses the cutover if any differ."
+                        + " If the cluster already has keys, only compares.")
     boolean verify;
 
     @Option(
             names = "--match",
             paramLabel = "PATTERN",
-            description = "Import only keys whose names in the source match this glob pattern, as in SCAN. The"
-                    + " cut-over still makes the whole source refuse writes.")
+            description = "Imports only source keys that match this SCAN pattern. The cutover still blocks all"
+                        + " writes to the source.")
     String match;
 
     @Option(
             names = "--database",
             paramLabel = "NUMBER[=PREFIX]",
-            description = "A database of the source that is wanted, and what is put before the names of its keys;"
-                    + " repeatable. Default: 0, and no other may have keys.")
+            description = "Source database to import, with an optional prefix for its key names; repeatable."
+                        + " Default: 0, and all others must be empty.")
     List<String> databases = List.of();
 
     @Option(
             names = "--buffer",
             paramLabel = "DIRECTORY",
             description =
-                    "Where changes wait during the copy, and the copy itself: room for as much as the source's dump."
-                            + " Default: the system's directory for temporary files.")
+                    "Directory that buffers the source's RDB and the writes during the copy. Default: the"
+                        + " system's temporary directory.")
     Path buffer;
 
     @Mixin
@@ -103,7 +102,7 @@ public final class ImportCommand extends ClientCommand {
         Path directory = buffer == null ? Path.of(System.getProperty("java.io.tmpdir")) : buffer;
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw new ParameterException(
-                    spec.commandLine(), directory + " is no directory that can be written to; name one by --buffer.");
+                    spec.commandLine(), directory + " is not a writable directory. Choose another with --buffer.");
         }
         if (acceptDataLoss && !resume) {
             throw new ParameterException(spec.commandLine(), "--accept-data-loss needs --resume.");
@@ -144,13 +143,12 @@ public final class ImportCommand extends ClientCommand {
                 ? source + " was not fenced: keep its writers stopped."
                 : String.format(
                         Locale.ROOT,
-                        "Writes were paused for %.1f ms; %s refuses them from now on. To roll back, run CONFIG SET"
-                                + " min-replicas-to-write 0 on %s.",
+                        "Writes were paused for %.1f ms; %s now rejects writes. To roll back, run CONFIG SET"
+                        + " min-replicas-to-write 0 on %s.",
                         result.pauseMillis(),
                         source,
                         String.join(", ", result.fenced()));
-        terminal.line("Cut over: " + (match == null ? "all is here" : "all matching keys are here") + " ("
-                + result.present() + " keys in the cluster). " + fence);
+        terminal.line("Cut over: " + (match == null ? "all keys are imported" : "all matching keys are imported") + " (" + result.present() + " keys in the cluster). " + fence);
     }
 
     private RestoreTarget target(CoordinatorClient client) {
@@ -174,7 +172,7 @@ public final class ImportCommand extends ClientCommand {
         }
     }
 
-    /** Says what is wrong without a password that may be in the address. */
+    /** Parses the source URL. Its error message omits the URL, which may contain a password. */
     static final class AddressConverter implements ITypeConverter<SourceAddress> {
         @Override
         public SourceAddress convert(String value) {

@@ -8,15 +8,18 @@ import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.Map;
 
-/** What pause, resume and drain have in common: a request, and one sentence as the answer. */
+/**
+ * Base class of commands such as {@code pause}, {@code resume} and {@code drain}, which post one request and print a
+ * one-sentence response.
+ */
 abstract class MaintenanceCommand extends ClientCommand {
-    /** Where it is posted. */
+    /** Returns the REST path to post to. */
     abstract String path();
 
-    /** Fields of the request. */
+    /** Returns the request body. */
     abstract Map<String, Object> request();
 
-    /** How long the coordinator may work on it. */
+    /** Returns how long the coordinator may take to carry out the request. */
     Duration deadline() {
         return Duration.ZERO;
     }

@@ -5,16 +5,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code slotkeeper move}. */
-@Command(name = "move", description = "Moves slots with their keys to a shard, while clients go on.")
+@Command(name = "move", description = "Migrates slots with their keys to a shard, online.")
 public final class MoveCommand extends SlotOperationCommand {
     @Option(
             names = "--slots",
             paramLabel = "SLOTS",
             required = true,
-            description = "Slots and ranges, for example 7,100-199; whoever owns them gives them away.")
+            description = "Slots and ranges, such as 7,100-199, from any shards.")
     String slots;
 
-    @Option(names = "--to", paramLabel = "SHARD", required = true, description = "Shard that gets them.")
+    @Option(names = "--to", paramLabel = "SHARD", required = true, description = "Target shard.")
     String to;
 
     @Override

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code slotkeeper nodes}. */
 @Command(
         name = "nodes",
-        description = "Lists the nodes with their agents: role, process, replication lag, age of the last report.")
+        description = "Lists the nodes with their agent, role, process state, replication lag and last heartbeat.")
 public final class NodesCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

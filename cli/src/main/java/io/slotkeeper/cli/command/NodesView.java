@@ -7,7 +7,7 @@ import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
 
-/** {@code GET /v1/nodes} for people. */
+/** Formats the response of {@code GET /v1/nodes} as a table. */
 public final class NodesView {
     private NodesView() {}
 
@@ -16,10 +16,10 @@ public final class NodesView {
         terminal.block(table.isEmpty() ? "No agent has registered a node yet.\n" : table.render(terminal.ansi()));
     }
 
-    /** A row for each node; of those that are no part of the cluster yet as well. */
+    /** Returns a table with one row per node, including nodes that have not joined the cluster yet. */
     public static Table table(JsonNode answer) {
         Table table = new Table(
-                "AGENT", "NODE", "ADDRESS", "ZONE", "SHARD", "ROLE", "PROCESS", "LAG>", "HEARD>", "MEMBERSHIP", "NOTE");
+                "AGENT", "NODE", "ADDRESS", "ZONE", "SHARD", "ROLE", "PROCESS", "LAG>", "SEEN>", "MEMBERSHIP", "NOTE");
         Json.elements(answer.path("nodes"))
                 .forEach(node -> table.row(
                         Cell.of(Json.text(node.path("agent"))),
@@ -46,7 +46,7 @@ public final class NodesView {
         return Cell.of(state, state.equals("up") ? Style.GOOD : Style.BAD);
     }
 
-    /** Coordinators of release 0.2 do not report it. */
+    /** Returns the membership state, or {@code unknown} for coordinators of release 0.2, which do not report it. */
     private static Cell membership(JsonNode node) {
         String state = node.has("membership") ? Json.text(node.path("membership")) : "unknown";
         return Cell.of(state, state.equals("left") ? Style.BAD : Style.PLAIN);

@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "observe",
         description =
-                "Watches a running Redis Cluster: publishes its slot map and says what would be done, and does nothing.")
+                "Monitors a running Redis Cluster without changing it. Publishes its slot map and"
+                        + " reports what Slotkeeper would do.")
 public final class ObserveCommand extends CustodyCommand {
     public ObserveCommand() {
         super("observe", Set.of("observing"));

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Option;
 
-/** What the commands that begin an operation have in common: they follow it to its end. */
+/** Base class of commands that start an operation and follow it until it completes. */
 abstract class OperationCommand extends ClientCommand {
-    /** An agent that was just started has yet to make its node known. */
+    /** The refusal for a node whose agent has just started and has not registered it yet. */
     private static final String NOT_REGISTERED = "NODE_NOT_REGISTERED";
 
     private static final Duration REGISTRATION = Duration.ofSeconds(15);
@@ -26,16 +26,16 @@ abstract class OperationCommand extends ClientCommand {
     @Option(
             names = "--detach",
             fallbackValue = "true",
-            description = "Begins and returns at once, without waiting for the end.")
+            description = "Starts the operation without waiting for it.")
     boolean detach;
 
-    /** The name of the kind of operation in the interface. */
+    /** Returns the operation's {@code kind} in the REST API. */
     abstract String kind();
 
-    /** More fields of the request. */
+    /** Adds the command's own fields to the request. */
     abstract void complete(Map<String, Object> request);
 
-    /** The requests, when the command begins several operations; they are carried out in this order. */
+    /** Returns one request per operation that the command starts, in execution order. */
     List<Map<String, Object>> requests() {
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("kind", kind());
@@ -45,7 +45,7 @@ abstract class OperationCommand extends ClientCommand {
 
     @Override
     final void run(CoordinatorClient client, Terminal terminal) {
-        // All are begun before one is watched: they go on without this command.
+        // Start all operations before following any, so that they all run even if this command exits.
         List<String> begun = new ArrayList<>();
         for (Map<String, Object> request : requests()) {
             if (dryRun) {
@@ -73,7 +73,7 @@ abstract class OperationCommand extends ClientCommand {
                 if (!e.code().equals(NOT_REGISTERED) || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
-                // Its agent registers by itself; the coordinator has to be asked again.
+                // The agent registers its node on its own, so retry the request.
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }
@@ -90,7 +90,10 @@ abstract class OperationCommand extends ClientCommand {
         }
     }
 
-    /** All is as it was asked for, which is no failure: an operation that has ended before it began. */
+    /**
+     * Builds a completed operation from a {@code NOTHING_TO_DO} refusal. The cluster is already in the requested state,
+     * which is not a failure.
+     */
     private String nothingToDo(ProblemException refusal) {
         Map<String, Object> operation = new LinkedHashMap<>();
         operation.put("kind", kind());

@@ -12,11 +12,13 @@ import java.util.OptionalLong;
 import org.jline.utils.Signals;
 
 /**
- * Watches an operation to its end. The coordinators carry it out whether somebody watches or not, so whatever ends the
- * watching says that the operation goes on.
+ * Follows an operation until it completes. The coordinators run the operation independently of this command, so every
+ * message about an early exit states that the operation continues.
  */
 final class OperationFollower {
-    /** Longer than a coordinator takes to start again, or a group to elect a leader. */
+    /**
+     * How long to retry while no coordinator responds. It is longer than a coordinator restart or a leader election.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final CoordinatorClient client;
@@ -28,7 +30,7 @@ final class OperationFollower {
         this(client, terminal, output, PATIENCE);
     }
 
-    /** With the time for which the coordinators may fail to answer. */
+    /** Creates a follower that retries for the given time while no coordinator responds. */
     OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output, Duration patience) {
         this.client = client;
         this.terminal = terminal;
@@ -39,19 +41,20 @@ final class OperationFollower {
     /**
      * Blocks until the operation is done.
      *
-     * @param known the operation as a coordinator has answered it
-     * @return the operation at its end
-     * @throws CommandFailure if it is aborted, paused or incomplete, if no coordinator reports its state, or at Ctrl-C
+     * @param known the operation's JSON, as a coordinator returned it
+     * @return the JSON of the completed operation
+     * @throws CommandFailure if the operation is aborted, paused or incomplete, if no coordinator reports its state, or
+     *     on Ctrl-C
      */
     String follow(String known) {
         JsonNode operation = Json.parse(known);
         String id = Json.text(operation.path("id"));
-        // The thread sleeps or waits for an answer nearly always: both end at once.
+        // The thread is almost always sleeping or waiting for a response, and an interrupt ends both immediately.
         Object before = Signals.register("INT", Thread.currentThread()::interrupt);
         try (OperationProgress progress = new OperationProgress(terminal, !output.json(), new ScreenWidth())) {
             if (!operation.hasNonNull("endedAt")) {
                 progress.message("Operation " + id + ": " + Json.text(operation.path("text"))
-                        + " Ctrl-C only stops watching; `slotkeeper operations " + id + " --abort` ends it.");
+                        + " Ctrl-C only stops watching; `slotkeeper operations " + id + " --abort` aborts the operation.");
             }
             return awaitEnd(id, progress);
         } catch (CommandFailure e) {
@@ -85,7 +88,10 @@ final class OperationFollower {
         }
     }
 
-    /** Any failure may pass: a coordinator that has just started does not even know the operation yet. */
+    /**
+     * Fetches the operation. It retries after any failure, because a coordinator that has just started may not know the
+     * operation yet.
+     */
     private String look(String id, OperationProgress progress) {
         OptionalLong failedAt = OptionalLong.empty();
         while (true) {
@@ -97,8 +103,7 @@ final class OperationFollower {
                 }
                 if (failedAt.isEmpty()) {
                     failedAt = OptionalLong.of(System.nanoTime());
-                    progress.message("No coordinator tells how operation " + id + " is; asking again for "
-                            + patience.toSeconds() + " s.");
+                    progress.message("No coordinator reports the state of operation " + id + "; retrying for " + patience.toSeconds() + " s.");
                 } else if (System.nanoTime() - failedAt.getAsLong() > patience.toNanos()) {
                     throw new CommandFailure(e.exitCode(), goesOn(id) + " " + e.getMessage(), e);
                 }
@@ -108,7 +113,6 @@ final class OperationFollower {
     }
 
     private static String goesOn(String id) {
-        return "Operation " + id + " goes on without this command: `slotkeeper operations " + id
-                + " --follow` watches it again.";
+        return "Operation " + id + " continues in the background. Run `slotkeeper operations " + id + " --follow` to watch it again.";
     }
 }

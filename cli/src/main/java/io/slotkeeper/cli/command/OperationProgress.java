@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 /**
- * Shows how an operation gets on: on a terminal one line that is written over, and everywhere a message for whatever it
- * waits for.
+ * Shows the progress of an operation. On a terminal it redraws a progress bar. On any output it prints a message when
+ * the operation is waiting for something.
  */
 final class OperationProgress implements AutoCloseable {
     private static final int LONGEST_BAR = 30;
     private static final int SHORTEST_BAR = 10;
-    /** The brackets of the bar and the blank behind it. */
+    /** The width of the bar's brackets and the space after them. */
     private static final int FRAME = 3;
-    /** Nodes wait for each other for moments all the time; only what several looks in a row have seen is told. */
+    /**
+     * How many consecutive polls must return a waiting reason before it is printed. Brief waits between nodes are
+     * normal.
+     */
     private static final int LASTING = 3;
 
     private final Terminal terminal;
@@ -27,10 +30,10 @@ final class OperationProgress implements AutoCloseable {
     private String told = "";
 
     /**
-     * Shows nothing yet.
+     * Creates the display without printing anything.
      *
-     * @param barWanted whether there may be a bar, if this is a terminal
-     * @param columns of the terminal, asked before each time that the bar is drawn
+     * @param barWanted whether to draw a bar if the output is a terminal
+     * @param columns supplies the terminal width before each redraw
      */
     OperationProgress(Terminal terminal, boolean barWanted, IntSupplier columns) {
         this.terminal = terminal;
@@ -38,14 +41,14 @@ final class OperationProgress implements AutoCloseable {
         this.columns = columns;
     }
 
-    /** The operation as it is now. */
+    /** Updates the display with the operation's current state. */
     void show(JsonNode operation) {
         if (!operation.hasNonNull("endedAt")) {
             tellWhy(OperationView.why(operation));
         }
         JsonNode progress = operation.path("progress");
         if (barWanted && progress.path("slots").asInt() > 0) {
-            // Some terminals begin a new line once the last column is written.
+            // Some terminals wrap as soon as the last column is written.
             terminal.block("\r" + line(progress, columns.getAsInt() - 1) + "\u001b[K");
             barShown = true;
         }
@@ -69,7 +72,7 @@ final class OperationProgress implements AutoCloseable {
         terminal.message(text);
     }
 
-    /** As many of the figures as there is room for, behind a bar that gives way to them. */
+    /** Returns the bar followed by as many stats as fit. The bar shrinks to make room for them. */
     private static String line(JsonNode progress, int width) {
         List<String> figures = new ArrayList<>(OperationView.figures(progress));
         while (figures.size() > 1 && String.join(", ", figures).length() + FRAME + SHORTEST_BAR > width) {
@@ -84,7 +87,7 @@ final class OperationProgress implements AutoCloseable {
         return line.substring(0, Math.min(line.length(), Math.max(0, width)));
     }
 
-    /** Leaves the bar as it is; what is printed next begins below it. */
+    /** Leaves the bar on the screen and moves to the next line. */
     @Override
     public void close() {
         if (barShown) {

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Operations for people. */
+/** Formats operations as text and tables. */
 final class OperationView {
-    /** The code of a refusal, and of the answer that is made of it. */
+    /** The reason code of the refusal, and of the completed operation that the command builds from it. */
     static final String NOTHING_TO_DO = "NOTHING_TO_DO";
 
     private OperationView() {}
@@ -24,7 +24,7 @@ final class OperationView {
         return Json.text(Json.parse(answer).path("code")).equals(NOTHING_TO_DO);
     }
 
-    /** The plans of several operations as one. */
+    /** Merges the dry-run plans of several operations into one. */
     static String joined(List<String> plans) {
         if (plans.size() == 1) {
             return plans.get(0);
@@ -43,7 +43,7 @@ final class OperationView {
         return first.toString();
     }
 
-    /** One operation, or the plan of one. */
+    /** Prints one operation or dry-run plan. */
     static void print(Terminal terminal, JsonNode answer) {
         if (answer.path("dryRun").asBoolean()) {
             terminal.line("Would " + Json.text(answer.path("text")) + " Nothing was changed.");
@@ -58,7 +58,7 @@ final class OperationView {
                 .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
     }
 
-    /** The state, with the reason code if the operation is done but has left something undone. */
+    /** Returns the state, with the reason code if the operation is done but has left work undone. */
     static String state(JsonNode operation) {
         String state = Json.text(operation.path("state"));
         String code = Json.text(operation.path("code"));
@@ -71,29 +71,29 @@ final class OperationView {
     private static void printState(Terminal terminal, JsonNode operation) {
         String state = state(operation);
         String waitingFor = sentence(operation.path("waitingFor"));
-        // Both say why it is not its turn, and the former says more.
+        // For a queued operation both fields explain the wait, and waitingFor has more detail.
         String reason = state.equals("queued") && !waitingFor.isEmpty() ? "" : Json.text(operation.path("reason"));
         terminal.line(terminal.paint(
                 style(state),
                 "Operation " + Json.text(operation.path("id")) + " is " + state + ": " + done(operation)
                         + (reason.isEmpty() ? "." : "; " + reason)));
         if (!waitingFor.isEmpty()) {
-            terminal.line("It waits: " + waitingFor);
+            terminal.line("Waiting: " + waitingFor);
         }
     }
 
-    /** Why an operation that has not ended stands still or is in this state; empty when there is nothing to say. */
+    /** Returns why an unfinished operation is waiting or is in its current state; empty if no reason is given. */
     static String why(JsonNode operation) {
         String name = "Operation " + Json.text(operation.path("id"));
         String waitingFor = sentence(operation.path("waitingFor"));
         String reason = sentence(operation.path("reason"));
         if (!waitingFor.isEmpty()) {
-            return name + " waits: " + waitingFor;
+            return name + " is waiting: " + waitingFor;
         }
         return reason.isEmpty() ? "" : name + " is " + Json.text(operation.path("state")) + ": " + reason;
     }
 
-    /** The coordinator ends some of its texts with a full stop, and others not. */
+    /** Adds a full stop if it is missing. Only some of the coordinator's texts end with one. */
     private static String sentence(JsonNode clause) {
         String text = Json.text(clause);
         return text.isEmpty() || text.endsWith(".") ? text : text + ".";
@@ -110,7 +110,10 @@ final class OperationView {
         return moves;
     }
 
-    /** With what is in the slots: a key that blocks its node for long has to be known before it moves. */
+    /**
+     * Returns the planned migrations with key counts and sizes, so that the operator sees big keys before they block a
+     * node.
+     */
     private static Table weighed(JsonNode answer) {
         Table moves = new Table("FROM", "TO", "COUNT>", "KEYS>", "MEMORY>", "LARGEST KEY>", "BIG KEYS IN", "SLOTS");
         Json.elements(answer.path("moves"))
@@ -136,7 +139,9 @@ final class OperationView {
                 : String.join(", ", figures(progress));
     }
 
-    /** How far an operation is that moves slots, the most important first; what is not known yet is left out. */
+    /**
+     * Returns the progress stats of a slot migration, most important first. Stats that are not known yet are left out.
+     */
     static List<String> figures(JsonNode progress) {
         long left = progress.path("etaMillis").asLong(0);
         long keys = progress.path("keys").asLong();
@@ -157,7 +162,7 @@ final class OperationView {
         return Json.text(progress.path("slotsDone")) + " of " + Json.text(progress.path("slots")) + " slots";
     }
 
-    /** All operations that are remembered. */
+    /** Prints all operations that the coordinators retain. */
     static void printAll(Terminal terminal, JsonNode answer) {
         Table table = new Table("ID>", "KIND", "STATE", "SLOTS>", "DONE>", "KEYS>", "STARTED", "REASON");
         Json.elements(answer.path("operations"))
@@ -170,7 +175,7 @@ final class OperationView {
                         Cell.of(Json.text(operation.path("progress").path("keys"))),
                         Cell.of(Json.text(operation.path("startedAt"))),
                         Cell.of(Json.text(operation.path("reason")))));
-        terminal.block(table.isEmpty() ? "There was no operation yet.\n" : table.render(terminal.ansi()));
+        terminal.block(table.isEmpty() ? "There are no operations yet.\n" : table.render(terminal.ansi()));
     }
 
     private static Style style(String state) {

@@ -13,46 +13,46 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /** {@code slotkeeper operations}. */
-@Command(name = "operations", description = "Lists the operations, shows one, or steers one.")
+@Command(name = "operations", description = "Lists operations, or shows or controls one.")
 public final class OperationsCommand extends ClientCommand {
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "One operation. Without it: all.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Operation ID. Default: all operations.")
     Long id;
 
     @ArgGroup
     Action action;
 
-    /** What to do with the operation; at most one of them. */
+    /** The mutually exclusive actions on an operation. */
     static final class Action {
-        @Option(names = "--pause", fallbackValue = "true", description = "Finishes open windows and stands still.")
+        @Option(names = "--pause", fallbackValue = "true", description = "Finishes the open slot batches, then pauses.")
         boolean pause;
 
-        @Option(names = "--resume", fallbackValue = "true", description = "Goes on after a pause.")
+        @Option(names = "--resume", fallbackValue = "true", description = "Resumes a paused operation.")
         boolean resume;
 
         @Option(
                 names = "--abort",
                 fallbackValue = "true",
-                description = "Finishes or takes back open windows and ends.")
+                description = "Finishes or rolls back the open slot batches, then aborts.")
         boolean abort;
 
         @Option(
                 names = "--follow",
                 fallbackValue = "true",
-                description = "Shows its progress until it has ended or is paused.")
+                description = "Shows progress until the operation ends or pauses.")
         boolean follow;
 
         @Option(
                 names = "--throttle",
                 paramLabel = "KEYS",
                 converter = CountConverter.Keys.class,
-                description = "Most keys to move in a second from now on, 0: as many as the nodes have time for.")
+                description = "Sets the maximum keys per second; 0 adapts to the nodes' load.")
         Integer throttle;
     }
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         if (id == null && action != null) {
-            throw new ParameterException(spec.commandLine(), "Name the operation, see `slotkeeper operations`.");
+            throw new ParameterException(spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
         }
         if (id == null) {
             output.print(terminal, () -> client.get("/v1/operations"), OperationView::printAll);
@@ -78,7 +78,10 @@ public final class OperationsCommand extends ClientCommand {
         return client.post(path + (isAsked("--pause", action.pause) ? "/pause" : "/resume"), "{}", ANSWER_SLACK);
     }
 
-    /** The environment may hold another action, such as a throttle that is meant for moves: one on the command line wins. */
+    /**
+     * Returns whether an action applies. An action on the command line overrides one from the environment, such as a
+     * throttle that is meant for {@code move}.
+     */
     private boolean isAsked(String flag, boolean set) {
         ParseResult given = spec.commandLine().getParseResult();
         boolean anyGiven = given.matchedOptions().stream().anyMatch(option -> option.group() != null);

@@ -12,9 +12,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code -o}: for people or for programs. */
+/** The {@code --output} flag, which selects tables or JSON. */
 public final class OutputOptions {
-    /** Forms of output. */
+    /** The output formats. */
     enum Format {
         HUMAN,
         JSON
@@ -25,20 +25,24 @@ public final class OutputOptions {
             paramLabel = "FORMAT",
             defaultValue = "human",
             converter = FormatConverter.class,
-            description = "human: tables; json: the body of the coordinator's answer as it is."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "human (tables) or json. Default: ${DEFAULT-VALUE}.")
     Format format;
 
     public boolean json() {
         return format == Format.JSON;
     }
 
-    /** Gets an answer and prints it in the form wanted; a problem document is printed as well when JSON is wanted. */
+    /**
+     * Sends a request and prints the response in the selected format. With JSON output, a problem document is printed
+     * too.
+     */
     void print(Terminal terminal, Supplier<String> answer, BiConsumer<Terminal, JsonNode> human) {
         show(terminal, ask(terminal, answer), human);
     }
 
-    /** Gets an answer; prints only a problem document, and that when JSON is wanted. */
+    /**
+     * Sends a request and returns the response without printing it. With JSON output, a problem document is printed.
+     */
     <T> T ask(Terminal terminal, Supplier<T> answer) {
         try {
             return answer.get();
@@ -50,7 +54,7 @@ public final class OutputOptions {
         }
     }
 
-    /** Prints an answer in the form wanted. */
+    /** Prints a response in the selected format. */
     void show(Terminal terminal, String body, BiConsumer<Terminal, JsonNode> human) {
         if (json()) {
             terminal.line(body.stripTrailing());
@@ -59,7 +63,7 @@ public final class OutputOptions {
         }
     }
 
-    /** Names of formats in lower case. */
+    /** Parses a format name, ignoring case. */
     static final class FormatConverter implements ITypeConverter<Format> {
         @Override
         public Format convert(String value) {
@@ -67,7 +71,7 @@ public final class OutputOptions {
                 case "human" -> Format.HUMAN;
                 case "json" -> Format.JSON;
                 default ->
-                    throw new TypeConversionException("'" + value + "' is not a form of output: use human or json");
+                    throw new TypeConversionException("'" + value + "' is not an output format: use human or json");
             };
         }
     }

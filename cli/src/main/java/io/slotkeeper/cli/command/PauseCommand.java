@@ -12,12 +12,12 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "pause",
         description =
-                "Pauses automatic failovers and repairs for maintenance. Leases go on, and failover, switchover and"
-                        + " drain work on request.")
+                "Pauses automatic failovers and repairs for maintenance. Leases are still renewed, and"
+                        + " manual failover, switchover and drain still work.")
 public final class PauseCommand extends MaintenanceCommand {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    @Option(names = "--shard", paramLabel = "SHARD", description = "Only this shard. Without it: all.")
+    @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to pause. Default: all shards.")
     String shard;
 
     @Option(
@@ -25,10 +25,10 @@ public final class PauseCommand extends MaintenanceCommand {
             paramLabel = "DURATION",
             defaultValue = "10m",
             converter = DurationConverter.class,
-            description = "The pause ends by itself after this time, 1s to 24h. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the pause, 1s to 24h. Default: ${DEFAULT-VALUE}.")
     Duration length;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Shown with the status, one line.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "One line of text to show in the status.")
     String reason;
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** {@code slotkeeper placement}. */
-@Command(name = "placement", description = "Shows what the loss of each zone and of each host would do to the shards.")
+@Command(name = "placement", description = "Shows how the loss of each zone and each host would affect the shards.")
 public final class PlacementCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

@@ -13,27 +13,27 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What failover and switchover have in common. */
+/** Base class of {@code failover} and {@code switchover}. */
 abstract class PromotionCommand extends ClientCommand {
     private final String kind;
 
-    @Parameters(paramLabel = "SHARD", description = "Shard id, for example s1.")
+    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1.")
     String shard;
 
     @Option(
             names = "--to",
             paramLabel = "NODE",
-            description = "Replica to promote: node id or agent name. Without it the best replica is chosen.")
+            description = "Node ID or agent name of the replica to promote. Default: the best replica.")
     String to;
 
     PromotionCommand(String kind) {
         this.kind = kind;
     }
 
-    /** How long the coordinator may work on it. */
+    /** Returns how long the coordinator may take to carry out the request. */
     abstract Duration deadline();
 
-    /** More fields of the request. */
+    /** Adds the command's own fields to the request. */
     abstract void complete(Map<String, Object> request);
 
     @Override
@@ -78,7 +78,7 @@ abstract class PromotionCommand extends ClientCommand {
                     result.path("blockedMillis").asDouble()));
         }
         terminal.line(terminal.paint(Style.GOOD, text.append('.').toString()));
-        // Coordinators of earlier releases do not say it; a switchover loses nothing by definition.
+        // Coordinators of earlier releases do not report the loss. A switchover never loses writes.
         String loss = Json.text(result.path("loss"));
         if (kind.equals("failover") && !loss.isEmpty()) {
             terminal.line(loss);

@@ -10,13 +10,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reassign",
         description =
-                "Gives the slots of a shard to the others when all its nodes are lost with their data. The keys of those"
-                        + " slots are gone. Refused while a node that may hold them is there.")
+                "Assigns the slots of a shard that has lost all its nodes to the other shards, without"
+                        + " the keys. Refused while a node that may hold the keys is available.")
 public final class ReassignCommand extends MaintenanceCommand {
-    @Parameters(paramLabel = "SHARD", description = "Shard id, for example s1.")
+    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1.")
     String shard;
 
-    @Option(names = "--dry-run", fallbackValue = "true", description = "Only says who would get the slots.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows which shards would get the slots.")
     boolean dryRun;
 
     @Override

@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 /** {@code slotkeeper rebalance}. */
 @Command(
         name = "rebalance",
-        description = "Spreads the slots over all shards, by weight, with the fewest moves; clients go on meanwhile.")
+        description = "Rebalances the slots across all shards by weight, online and with the fewest migrations.")
 public final class RebalanceCommand extends SlotOperationCommand {
     @Mixin
     SpreadOptions spread = new SpreadOptions();

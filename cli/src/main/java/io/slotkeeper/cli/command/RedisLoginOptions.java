@@ -4,15 +4,15 @@ import io.slotkeeper.commandline.RedisAccess;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** How to log in to the Redis nodes. */
+/** The flags for authenticating to the Redis nodes. */
 public final class RedisLoginOptions {
-    @Option(names = "--redis-user", paramLabel = "USER", description = "ACL user; without it the default user.")
+    @Option(names = "--redis-user", paramLabel = "USER", description = "Redis ACL user. Default: the default user.")
     String redisUser;
 
     @Option(
             names = "--redis-password-file",
             paramLabel = "FILE",
-            description = "Holds the password in one line; else SLOTKEEPER_REDIS_PASSWORD, else none.")
+            description = "File with the Redis password. Default: SLOTKEEPER_REDIS_PASSWORD, if set.")
     Path redisPasswordFile;
 
     public RedisAccess access() {

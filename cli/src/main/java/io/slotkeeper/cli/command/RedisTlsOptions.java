@@ -7,37 +7,37 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How connections to the Redis nodes are encrypted. */
+/** The flags for TLS connections to the Redis nodes. */
 public final class RedisTlsOptions {
     @Option(
             names = "--redis-tls",
             fallbackValue = "true",
-            description = "All connections to nodes use TLS; for nodes with tls-port, tls-cluster and tls-replication.")
+            description = "Connects with TLS, for nodes with tls-port, tls-cluster and tls-replication.")
     boolean redisTls;
 
     @Option(
             names = "--redis-ca-file",
             paramLabel = "FILE",
-            description = "PEM file with the authorities whose certificates are trusted; required with --redis-tls.")
+            description = "CA certificates (PEM) of the nodes. Required with --redis-tls.")
     Path redisCaFile;
 
     @Option(
             names = "--redis-cert-file",
             paramLabel = "FILE",
-            description = "PEM file with the certificate that is shown to the nodes, such as a node's own.")
+            description = "Client certificate (PEM) for the nodes, such as a node's own.")
     Path redisCertFile;
 
     @Option(
             names = "--redis-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --redis-cert-file.")
     Path redisKeyFile;
 
     public Optional<RedisTls> tls() {
         return TlsFiles.check(redisTls, redisCaFile, redisCertFile, redisKeyFile);
     }
 
-    /** How a command that talks to the nodes itself connects to them. */
+    /** Returns the credentials and TLS context for a command that connects to the nodes directly. */
     public NodeAccess access(RedisLoginOptions login) {
         return new NodeAccess(
                 login.access(),

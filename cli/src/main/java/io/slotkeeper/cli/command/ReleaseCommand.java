@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "release",
         description =
-                "Hands the cluster back: the nodes get their former settings and their own failover; it is observed from then on.")
+                "Stops managing the cluster and only observes it. Restores the nodes' original settings"
+                        + " and built-in failover.")
 public final class ReleaseCommand extends CustodyCommand {
     public ReleaseCommand() {
         super("release", Set.of("observing"));

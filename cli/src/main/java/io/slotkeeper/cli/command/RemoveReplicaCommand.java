@@ -8,9 +8,10 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper remove-replica}. */
 @Command(
         name = "remove-replica",
-        description = "Takes replicas out of their shards. They are emptied, and used again only when they are named.")
+        description = "Removes replicas from their shards and flushes their data. The nodes are reused only"
+                        + " when named explicitly.")
 public final class RemoveReplicaCommand extends OperationCommand {
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Replicas, by agent name or node id.")
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Agent names or node IDs of the replicas.")
     List<String> nodes;
 
     @Override

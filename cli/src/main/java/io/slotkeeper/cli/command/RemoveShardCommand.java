@@ -14,10 +14,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove-shard",
         description =
-                "Moves all slots of shards to the others and takes them out of the cluster; clients go on meanwhile. Of several"
-                        + " none gets slots of another, so that each key moves once.")
+                "Migrates all slots of the given shards to the remaining shards online, then removes"
+                        + " the given shards. Each key moves only once.")
 public final class RemoveShardCommand extends SlotOperationCommand {
-    @Parameters(arity = "1..*", paramLabel = "SHARD", description = "Shards that leave.")
+    @Parameters(arity = "1..*", paramLabel = "SHARD", description = "Shards to remove.")
     List<String> shards;
 
     @Mixin
@@ -37,7 +37,8 @@ public final class RemoveShardCommand extends SlotOperationCommand {
             request.put("kind", kind());
             complete(request);
             request.put("shard", leaving.get(i));
-            // When its turn comes, those before it have left, and nobody knows them any more.
+            // When this operation runs, the earlier shards are already removed, and their IDs would be rejected as
+            // unknown.
             Set<String> closed = new LinkedHashSet<>(dryRun ? leaving : leaving.subList(i + 1, leaving.size()));
             closed.remove(leaving.get(i));
             spread.describe(request, closed);

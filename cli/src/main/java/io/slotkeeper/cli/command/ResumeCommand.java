@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code slotkeeper resume}. */
-@Command(name = "resume", description = "Ends a maintenance pause before its time.")
+@Command(name = "resume", description = "Ends a maintenance pause early.")
 public final class ResumeCommand extends MaintenanceCommand {
     @Option(
             names = "--shard",
             paramLabel = "SHARD",
-            description = "The pause of this shard. Without it: the pause of all shards.")
+            description = "Ends this shard's pause. Default: the cluster-wide pause.")
     String shard;
 
     @Override

@@ -6,11 +6,12 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.spi.SystemStream;
 
 /**
- * How many columns the terminal has. That may change at any time, but to ask for it costs a process on some JDKs, so an
- * answer counts for some seconds. The terminal itself is not opened: that would take signals and keys from the command.
+ * Supplies the terminal width in columns. The width can change at any time, but querying it starts a process on some
+ * JDKs, so the result is cached for a few seconds. This class does not open the terminal, because that would take
+ * signals and keystrokes away from the command.
  */
 final class ScreenWidth implements IntSupplier {
-    /** Where a terminal does not tell. */
+    /** Used when the terminal does not report its width. */
     private static final int USUAL = 80;
 
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);

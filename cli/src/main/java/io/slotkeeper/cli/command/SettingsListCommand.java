@@ -6,13 +6,13 @@ import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 
 /** {@code slotkeeper settings list}. */
-@Command(name = "settings list", description = "Lists the settings of Redis that are declared for all nodes.")
+@Command(name = "settings list", description = "Lists the managed Redis settings.")
 public final class SettingsListCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         output.print(terminal, () -> client.get(DeclareCommand.PATH), (screen, answer) -> {
             if (answer.path("settings").isEmpty()) {
-                screen.line("No setting is declared: each node has its own configuration.");
+                screen.line("There are no managed settings. Each node uses its own configuration.");
             }
             Json.elements(answer.path("settings"))
                     .forEach(setting ->

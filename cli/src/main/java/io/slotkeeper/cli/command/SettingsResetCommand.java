@@ -9,10 +9,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "settings reset",
         description =
-                "Declares a setting no more: nodes keep their value until they restart, and then have that of their own"
-                        + " configuration.")
+                "Stops managing a Redis setting. Each node keeps the value until it restarts with its"
+                        + " own configuration.")
 public final class SettingsResetCommand extends DeclareCommand {
-    @Parameters(paramLabel = "NAME", description = "The setting.")
+    @Parameters(paramLabel = "NAME", description = "Setting name.")
     String name;
 
     @Override

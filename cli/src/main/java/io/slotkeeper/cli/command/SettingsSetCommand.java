@@ -10,15 +10,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "settings set",
         description =
-                "Declares a setting of Redis for all nodes, also those that join or come back later. Only what CONFIG SET takes.")
+                "Applies a Redis setting with CONFIG SET on all nodes, including those that join or restart later.")
 public final class SettingsSetCommand extends DeclareCommand {
     @Parameters(
             index = "0",
             paramLabel = "NAME",
-            description = "Such as maxmemory. Those that Slotkeeper needs are refused.")
+            description = "Setting name, such as maxmemory. Settings that Slotkeeper controls are refused.")
     String name;
 
-    @Parameters(index = "1", paramLabel = "VALUE", description = "As in redis.conf.")
+    @Parameters(index = "1", paramLabel = "VALUE", description = "Value, as in redis.conf.")
     String value;
 
     @Option(
@@ -30,7 +30,7 @@ public final class SettingsSetCommand extends DeclareCommand {
     @Override
     Map<String, Object> request() {
         String setting = name.toLowerCase(Locale.ROOT);
-        // Coordinators of 0.2 refuse the unknown field.
+        // Coordinators of release 0.2 reject the unknown field "force".
         return force
                 ? Map.of("setting", setting, "value", value, "force", true)
                 : Map.of("setting", setting, "value", value);

@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** What the commands that move slots have in common: how gently. */
+/** Base class of commands that migrate slots. Holds the flags for throttling and for big keys. */
 abstract class SlotOperationCommand extends OperationCommand {
     @Option(
             names = "--throttle",
@@ -14,20 +14,20 @@ abstract class SlotOperationCommand extends OperationCommand {
             defaultValue = "0",
             converter = CountConverter.Keys.class,
             description =
-                    "Most keys to move in a second, 0: as many as the nodes have time for. Default: ${DEFAULT-VALUE}.")
+                    "Maximum keys per second; 0 adapts to the nodes' load. Default: ${DEFAULT-VALUE}.")
     int throttle;
 
     @Option(
             names = "--full-speed",
             fallbackValue = "true",
-            description = "Does not give way when clients of the nodes have to wait.")
+            description = "Does not slow down when client latency rises.")
     boolean fullSpeed;
 
     @Option(
             names = "--big-keys",
             paramLabel = "last|skip|abort",
             defaultValue = "last",
-            description = "What to do about slots that hold a big key. Default: ${DEFAULT-VALUE}.")
+            description = "Migrate slots with big keys last, skip them, or abort. Default: ${DEFAULT-VALUE}.")
     String bigKeys;
 
     @Option(
@@ -35,17 +35,17 @@ abstract class SlotOperationCommand extends OperationCommand {
             paramLabel = "BYTES",
             defaultValue = "16777216",
             converter = CountConverter.Bytes.class,
-            description = "A key that takes more memory than this is big. Default: ${DEFAULT-VALUE}.")
+            description = "Memory usage above which a key is big. Default: ${DEFAULT-VALUE}.")
     int bigKeyBytes;
 
-    /** More fields of the request, besides how gently slots move. */
+    /** Adds the command's own fields to the request, apart from those for throttling and big keys. */
     abstract void describe(Map<String, Object> request);
 
     @Override
     final void complete(Map<String, Object> request) {
         if (fullSpeed && throttle > 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--full-speed and --throttle exclude each other: give one of them.");
+                    spec.commandLine(), "--full-speed and --throttle cannot be combined. Use only one of them.");
         }
         describe(request);
         request.put("keysPerSecond", fullSpeed ? MoveSettings.FULL_SPEED : throttle);

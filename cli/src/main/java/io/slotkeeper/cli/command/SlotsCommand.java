@@ -11,16 +11,16 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code slotkeeper slots}. */
-@Command(name = "slots", description = "Shows who owns which slots; or where one slot or one key belongs.")
+@Command(name = "slots", description = "Shows the slot map, or the owner of one slot or key.")
 public final class SlotsCommand extends ClientCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "SLOT",
             converter = SlotConverter.class,
-            description = "One slot, 0 to 16383. Without it and without --key: the whole slot map.")
+            description = "Slot, 0 to 16383. Default: the whole slot map.")
     Integer slot;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "A key: shows its slot, shard and primary.")
+    @Option(names = "--key", paramLabel = "KEY", description = "Shows the slot, shard and primary of this key.")
     String key;
 
     @Override
@@ -28,7 +28,7 @@ public final class SlotsCommand extends ClientCommand {
         if (slot != null && key != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "SLOT " + slot + " and --key were both given: they ask different things. Give one.");
+                    "SLOT " + slot + " and --key cannot be combined. Use only one of them.");
         }
         if (slot != null) {
             output.print(terminal, () -> client.get("/v1/slots/" + slot), SlotsView::printOne);
@@ -39,7 +39,7 @@ public final class SlotsCommand extends ClientCommand {
         }
     }
 
-    /** Slot numbers. */
+    /** Parses a slot number. */
     static final class SlotConverter implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String value) {

@@ -8,7 +8,7 @@ import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
 import java.util.stream.Collectors;
 
-/** The slot map, or one slot of it, for people. */
+/** Formats the slot map, or the owner of one slot, as a table. */
 final class SlotsView {
     private SlotsView() {}
 

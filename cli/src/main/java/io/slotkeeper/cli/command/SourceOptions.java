@@ -9,55 +9,54 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
-/** How to get at the source of an import. */
+/** The flags for connecting to the source of an import. */
 final class SourceOptions {
     private static final String VARIABLE = "SLOTKEEPER_SOURCE_PASSWORD";
 
-    @Option(names = "--source-user", paramLabel = "USER", description = "ACL user there; without it the default user.")
+    @Option(names = "--source-user", paramLabel = "USER", description = "ACL user on the source. Default: the default user.")
     String sourceUser;
 
     @Option(
             names = "--source-password-file",
             paramLabel = "FILE",
-            description = "Holds the password there in one line; else " + VARIABLE + ", else none.")
+            description = "File with the source's password. Default: " + VARIABLE + ", if set.")
     Path sourcePasswordFile;
 
     @Option(
             names = "--source-ca-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the authorities of the source's certificate, for rediss://; else those that Java"
-                            + " trusts, and the certificate has to be for the source's name.")
+                    "CA certificates (PEM) for rediss://. Default: Java's trust store, with host name verification.")
     Path sourceCaFile;
 
     @Option(
             names = "--source-cert-file",
             paramLabel = "FILE",
-            description = "PEM file with the certificate that is shown to the source.")
+            description = "Client certificate (PEM) for the source.")
     Path sourceCertFile;
 
     @Option(
             names = "--source-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --source-cert-file.")
     Path sourceKeyFile;
 
     @Option(
             names = "--sentinel-name",
             paramLabel = "NAME",
-            description = "Which group is meant, where a Sentinel watches several.")
+            description = "Master name, if the Sentinel monitors several.")
     String sentinelName;
 
     @Option(
-            names = "--source-notifies",
+            names = "--source-keyspace-events",
             fallbackValue = "true",
-            description = "For a service that refuses PSYNC and CONFIG: notify-keyspace-events is set to KA there.")
+            description = "Confirms that notify-keyspace-events is KA on a source that blocks PSYNC and CONFIG.")
     boolean sourceNotifies;
 
     @Option(
             names = "--writers-stopped",
             fallbackValue = "true",
-            description = "For a service that refuses CONFIG: nobody writes to it any more when the cut-over begins.")
+            description = "Confirms that all writers stop before the cutover, for a source that blocks CONFIG.")
     boolean writersStopped;
 
     NodeAccess access(boolean encrypted) {

@@ -5,13 +5,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** How slots are spread over several shards. Nobody remembers weights: each operation spreads by its own. */
+/** The flags that distribute slots over shards. Weights are not stored: each operation uses only its own. */
 final class SpreadOptions {
     @Option(
             names = "--weight",
             paramLabel = "SHARD=WEIGHT",
             split = ",",
-            description = "How much a shard shall own, 1 for those that are not named; repeatable, or a comma list.")
+            description = "Comma-separated relative slot shares. Unlisted shards have weight 1.")
     Map<String, Double> weights = new TreeMap<>();
 
     @Option(
@@ -19,16 +19,19 @@ final class SpreadOptions {
             paramLabel = "balanced|ring|merged",
             defaultValue = "balanced",
             description =
-                    "balanced: at most one slot off, fewest moves; ring: consistent hashing; merged: as balanced, with one range"
-                            + " of slots for every shard."
-                            + " Default: ${DEFAULT-VALUE}.")
+                    "balanced: even shares, fewest migrations; ring: consistent hashing; merged: even"
+                        + " shares, one slot range per shard. Default: ${DEFAULT-VALUE}.")
     String placement;
 
     void describe(Map<String, Object> request) {
         describe(request, Set.of());
     }
 
-    /** @param closed shards that get no slots */
+    /**
+     * Adds the placement and the weights to a request.
+     *
+     * @param closed shards that must not receive slots
+     */
     void describe(Map<String, Object> request, Set<String> closed) {
         request.put("placement", placement);
         Map<String, Double> all = new TreeMap<>(weights);

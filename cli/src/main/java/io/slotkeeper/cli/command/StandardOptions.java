@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What every command has: {@code --config}, {@code --help}, {@code --version}. */
+/** The flags of every command: {@code --config}, {@code --help} and {@code --version}. */
 @Command(mixinStandardHelpOptions = true, usageHelpAutoWidth = false, usageHelpWidth = 100, sortOptions = false)
 public final class StandardOptions {
-    /** Read before the command line is parsed, see {@link io.slotkeeper.cli.Main}; here for the help only. */
+    /** Declared only for the help. {@link io.slotkeeper.cli.Cli} reads the file before the command line is parsed. */
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "YAML file of settings: every flag without its dashes is a key. Also SLOTKEEPER_CONFIG.")
+            description = "YAML file whose keys are flag names without the leading dashes. Default:"
+                        + " SLOTKEEPER_CONFIG, if set.")
     Path config;
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Shows whether the cluster is well: phase, leader, version, every shard and what is wrong with it.")
+                "Shows cluster health: phase, leader, slot map version, and each shard with its findings.")
 public final class StatusCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

@@ -9,7 +9,7 @@ import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
 import java.util.stream.Collectors;
 
-/** {@code GET /v1/status} for people. */
+/** Formats the response of {@code GET /v1/status} as text and a table. */
 public final class StatusView {
     private StatusView() {}
 
@@ -17,7 +17,7 @@ public final class StatusView {
         terminal.block(head(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
     }
 
-    /** Two or more lines about the whole cluster, each with a line break. */
+    /** Returns the cluster summary: two or more lines, each ending with a line break. */
     public static String head(Terminal terminal, JsonNode status, int columns) {
         Style style = status.path("ready").asBoolean() ? Style.GOOD : Style.WARNING;
         return terminal.paint(style, Json.text(status.path("phase"))) + "  version "
@@ -36,7 +36,7 @@ public final class StatusView {
                 + (reason.isEmpty() ? "" : ", " + reason);
     }
 
-    /** A row for each shard. */
+    /** Returns a table with one row per shard. */
     public static Table shards(JsonNode status) {
         Table table = new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
         Json.elements(status.path("shards"))

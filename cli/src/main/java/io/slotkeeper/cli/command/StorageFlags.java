@@ -21,7 +21,7 @@ final class StorageFlags {
             arity = "1",
             paramLabel = "BOOLEAN",
             description =
-                    "Put the bucket into the path instead of the host name. Default: true if there is an endpoint.")
+                    "Puts the bucket in the URL path instead of the host name. Default: true with a custom endpoint.")
     Boolean pathStyle;
 
     Storage open(Map<String, String> environment) {
@@ -29,7 +29,10 @@ final class StorageFlags {
                 new StorageOptions(environment, Optional.ofNullable(endpoint), Optional.ofNullable(pathStyle)));
     }
 
-    /** The message of a file system exception is often only a path. */
+    /**
+     * Returns an error text. It includes the exception type where the message is only a path, as for many file system
+     * exceptions.
+     */
     static String describe(IOException failure) {
         return failure instanceof FileSystemException file && file.getReason() == null
                 ? failure.toString()

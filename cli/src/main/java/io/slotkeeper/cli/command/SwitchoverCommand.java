@@ -9,16 +9,15 @@ import picocli.CommandLine.Option;
 /** {@code slotkeeper switchover}. */
 @Command(
         name = "switchover",
-        description = "Hands a shard over to a replica without losing an acknowledged write; undone when it takes too"
-                + " long.")
+        description = "Promotes a replica without losing acknowledged writes. Rolls back on timeout.")
 public final class SwitchoverCommand extends PromotionCommand {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "2s",
             converter = DurationConverter.class,
-            description = "How long writes may stay paused before everything is undone, 100ms to 60s."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Longest write pause before the switchover is rolled back, 100ms to 60s."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration timeout;
 
     /** For picocli. */

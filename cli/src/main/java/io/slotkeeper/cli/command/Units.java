@@ -2,13 +2,13 @@ package io.slotkeeper.cli.command;
 
 import java.util.Locale;
 
-/** Quantities for people. */
+/** Formats sizes and durations with their units. */
 final class Units {
     private static final long STEP = 1024;
 
     private Units() {}
 
-    /** {@code 12 B}, {@code 3.4 MiB}; {@code -} for a negative number, which means unknown. */
+    /** Formats a size as {@code 12 B} or {@code 3.4 MiB}. A negative value means unknown and becomes {@code -}. */
     static String bytes(long bytes) {
         if (bytes < 0) {
             return "-";
@@ -28,7 +28,9 @@ final class Units {
         return String.format(Locale.ROOT, "%.1f %s", value, unit);
     }
 
-    /** {@code 120 ms}, {@code 3.4 s}; {@code -} for a negative number, which means unknown. */
+    /**
+     * Formats milliseconds as {@code 120 ms} or {@code 3.4 s}. A negative value means unknown and becomes {@code -}.
+     */
     static String millis(long millis) {
         if (millis < 0) {
             return "-";
@@ -36,7 +38,7 @@ final class Units {
         return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
     }
 
-    /** {@code 1.4 ms} from microseconds. */
+    /** Formats microseconds as {@code 1.4 ms}. */
     static String micros(long micros) {
         return String.format(Locale.ROOT, "%.1f ms", micros / 1000.0);
     }

@@ -28,19 +28,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "users import",
         description =
-                "Declares the users of an ACL file for all nodes. Checks the whole file before the first change. Users"
-                        + " that are not in the file stay as they are.")
+                "Imports the users of an ACL file as managed users on all nodes. Validates the whole"
+                        + " file first, and leaves other users unchanged.")
 public final class UsersImportCommand extends ClientCommand {
     private static final String CHECK_PATH = DeclareCommand.PATH + "/check";
     private static final int MAX_BYTES = 8 << 20;
 
     @Parameters(
             paramLabel = "FILE",
-            description = "An aclfile, or the output of ACL LIST; - for standard input. Only the SHA-256 of a password"
-                    + " leaves this command.")
+            description = "An aclfile or the output of ACL LIST; - for standard input. Passwords are sent only as"
+                        + " SHA-256 hashes.")
     Path file;
 
-    @Option(names = "--dry-run", fallbackValue = "true", description = "Checks the file and changes nothing.")
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only validates the file.")
     boolean dryRun;
 
     @Override
@@ -87,7 +87,10 @@ public final class UsersImportCommand extends ClientCommand {
         }
     }
 
-    /** Returns the users to declare: all but the one that the agents log in with. */
+    /**
+     * Validates the users with the coordinator, and returns those to import: all except the user that the agents log in
+     * with.
+     */
     private List<AclFile.User> check(CoordinatorClient client, Terminal terminal, List<AclFile.User> users) {
         List<AclFile.User> accepted = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -104,7 +107,7 @@ public final class UsersImportCommand extends ClientCommand {
                     case "UNKNOWN_PATH" ->
                         throw new CommandFailure(
                                 ExitCode.FAILED,
-                                "The coordinator is of an earlier release and cannot check users. Update it first.",
+                                "The coordinator runs an earlier release that cannot validate users. Upgrade it first.",
                                 e);
                     default -> throw e;
                 }
@@ -112,8 +115,7 @@ public final class UsersImportCommand extends ClientCommand {
         }
         int total = countAfterImport(client, accepted);
         if (total > DeclarationRules.MAX_DECLARATIONS) {
-            problems.add("the cluster would have " + total + " declarations; the limit is "
-                    + DeclarationRules.MAX_DECLARATIONS);
+            problems.add("the cluster would have " + total + " managed users, settings and function libraries; the limit is " + DeclarationRules.MAX_DECLARATIONS);
         }
         failIfAny(problems);
         return accepted;
@@ -168,10 +170,9 @@ public final class UsersImportCommand extends ClientCommand {
             result.put("skipped", skipped);
             terminal.line(Json.write(result));
         } else if (dryRun) {
-            terminal.line("Would declare " + count + (users.isEmpty() ? "" : ": " + String.join(", ", users))
-                    + ". Nothing was changed.");
+            terminal.line("Would import " + count + (users.isEmpty() ? "" : ": " + String.join(", ", users)) + ". Nothing was changed.");
         } else {
-            terminal.line("Declared " + count + ".");
+            terminal.line("Imported " + count + ".");
         }
     }
 }

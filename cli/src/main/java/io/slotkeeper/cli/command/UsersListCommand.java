@@ -8,13 +8,13 @@ import picocli.CommandLine.Command;
 /** {@code slotkeeper users list}. */
 @Command(
         name = "users list",
-        description = "Lists the ACL users that are declared for all nodes, without their passwords.")
+        description = "Lists the managed ACL users, without their passwords.")
 public final class UsersListCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         output.print(terminal, () -> client.get(DeclareCommand.PATH), (screen, answer) -> {
             if (answer.path("users").isEmpty()) {
-                screen.line("No user is declared: each node has those of its own.");
+                screen.line("There are no managed users. Each node uses its own ACL users.");
             }
             Json.elements(answer.path("users"))
                     .forEach(user -> screen.line(Json.text(user.path("name")) + "  " + Json.text(user.path("rules"))

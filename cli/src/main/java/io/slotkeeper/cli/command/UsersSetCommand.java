@@ -22,24 +22,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "users set",
         description =
-                "Declares an ACL user for all nodes, also those that join or come back later. Omitted rules or passwords"
-                        + " stay as they are declared, or as the nodes have them.")
+                "Creates or updates an ACL user on all nodes, including those that join or restart"
+                        + " later. Omitted rules or passwords stay unchanged.")
 public final class UsersSetCommand extends DeclareCommand {
-    @Parameters(paramLabel = "NAME", description = "The user. Agents' own users cannot be declared.")
+    @Parameters(paramLabel = "NAME", description = "User name. The agents' own users are refused.")
     String name;
 
     @Option(
             names = "--rules",
             paramLabel = "RULES",
             description =
-                    "Rights, as ACL SETUSER takes them, such as '~app:* +@all -@admin'. They replace the present ones.")
+                    "ACL SETUSER rules that replace the current ones, such as '~app:* +@all -@admin'.")
     String rules;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
             description =
-                    "Holds the new password in one line; it replaces the present one. Only its SHA-256 leaves this command.")
+                    "File with the password that replaces the current one. Only its SHA-256 hash is sent.")
     Path passwordFile;
 
     @Option(
@@ -47,17 +47,17 @@ public final class UsersSetCommand extends DeclareCommand {
             paramLabel = "DURATION",
             defaultValue = "0",
             converter = DurationConverter.class,
-            description = "The former password stays valid for so long, and the command waits: nobody is refused while"
-                    + " applications get the new one. Default: ${DEFAULT-VALUE}.")
+            description = "Keeps the old password valid this long, so that applications can switch. The command"
+                        + " waits until then. Default: ${DEFAULT-VALUE}.")
     Duration overlap;
 
     @Override
     Map<String, Object> request() {
         if (rules == null && passwordFile == null) {
-            throw new ParameterException(spec.commandLine(), "Say what is new: --rules, --password-file, or both.");
+            throw new ParameterException(spec.commandLine(), "Nothing to change: specify --rules, --password-file, or both.");
         }
         if (!overlap.isZero() && passwordFile == null) {
-            throw new ParameterException(spec.commandLine(), "--overlap is for a new password; add --password-file.");
+            throw new ParameterException(spec.commandLine(), "--overlap needs --password-file.");
         }
         Optional<String> password = SecretFile.read("password", "--password-file", passwordFile, null);
         String words = (rules == null ? "" : rules.strip())
@@ -75,8 +75,7 @@ public final class UsersSetCommand extends DeclareCommand {
             Map<String, Object> both = new LinkedHashMap<>(request);
             both.put("keepPasswords", true);
             output.ask(terminal, () -> client.post(PATH, Json.write(both), ANSWER_SLACK));
-            terminal.message("Both passwords are valid for " + overlap.toSeconds()
-                    + " s. Should this command end before, run it again" + " without --overlap.");
+            terminal.message("Both passwords are valid for " + overlap.toSeconds() + " s. If this command is interrupted, run it again without --overlap to revoke the old password.");
             sleep();
         }
         declare(client, terminal, request);
@@ -84,7 +83,7 @@ public final class UsersSetCommand extends DeclareCommand {
 
     private void sleep() {
         try {
-            // For so long both passwords were to be valid.
+            // Both passwords stay valid during this wait.
             TimeUnit.MILLISECONDS.sleep(overlap.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

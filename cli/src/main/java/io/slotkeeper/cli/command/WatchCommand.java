@@ -12,22 +12,22 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "watch",
         description =
-                "Prints every change of the slot map as it is published, until Ctrl-C. With -o json one frame a line.")
+                "Prints each slot map change until Ctrl-C. With -o json, prints one frame per line.")
 public final class WatchCommand extends ClientCommand {
     @Option(
             names = "--since",
             paramLabel = "VERSION",
             defaultValue = "-1",
             description =
-                    "First prints the changes after this version, where the coordinator still has them; -1: begins"
-                            + " with a snapshot. Default: ${DEFAULT-VALUE}.")
+                    "Replays the retained changes after this version first; -1 starts with a snapshot."
+                        + " Default: ${DEFAULT-VALUE}.")
     long since;
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         if (since < -1) {
             throw new ParameterException(
-                    spec.commandLine(), "--since is " + since + "; versions begin at 0, -1 asks for a snapshot.");
+                    spec.commandLine(), "--since is " + since + "; it must be a version (0 or higher), or -1 for a snapshot.");
         }
         FollowedSlots stream = new FollowedSlots(client, since, terminal::message);
         stream.follow((frame, text) -> print(terminal, frame, text), () -> terminal.out()

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Amounts of data as people write them: {@code 50M}, {@code 1GB}, {@code 512 KiB}, {@code 0}. */
+/** Parses a size such as {@code 50M}, {@code 1GB}, {@code 512 KiB} or {@code 0}. */
 public final class ByteSizeConverter implements ITypeConverter<Long> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9})\\s*([KMG]?)(I?B)?");
 
@@ -17,7 +17,7 @@ public final class ByteSizeConverter implements ITypeConverter<Long> {
         Matcher matcher = FORM.matcher(value.strip().toUpperCase(Locale.ROOT));
         if (!matcher.matches()) {
             throw new TypeConversionException(
-                    "'" + value + "' is not an amount of data: write a whole number and K, M or G, for example 50M");
+                    "'" + value + "' is not a size: use a whole number with K, M or G, for example 50M");
         }
         int unit = matcher.group(2).isEmpty() ? 0 : "KMG".indexOf(matcher.group(2)) + 1;
         return Long.parseLong(matcher.group(1)) << (unit * BITS);

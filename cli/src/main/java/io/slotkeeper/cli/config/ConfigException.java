@@ -3,7 +3,7 @@ package io.slotkeeper.cli.config;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 
-/** The configuration file cannot be used; the text names file, line, rule and remedy. */
+/** Thrown for an unusable configuration file. The message names the file, the line, the problem and the fix. */
 public final class ConfigException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

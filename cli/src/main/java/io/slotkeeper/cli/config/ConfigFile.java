@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A YAML file of settings: one mapping of names to texts, numbers, truth values or lists of those. Read as tokens, not
- * as a tree, because every complaint is to name its line. Immutable.
+ * A YAML configuration file: one flat mapping from keys to strings, numbers, booleans or lists of those. The file is
+ * parsed as tokens instead of a tree, so that every error can name its line. Immutable.
  *
- * @param entries by name, in the order of the file
+ * @param entries the settings by key, in file order
  */
 public record ConfigFile(Map<String, Entry> entries) {
     private static final long MAX_BYTES = 1_000_000;
@@ -27,12 +27,12 @@ public record ConfigFile(Map<String, Entry> entries) {
     /**
      * One setting.
      *
-     * @param value as written; the elements of a list joined by commas
-     * @param place {@code file:line}
+     * @param value the value as written; list elements are joined by commas
+     * @param place the location, as {@code file:line}
      */
     public record Entry(String value, String place) {}
 
-    /** The file of a command that was given none. */
+    /** Returns an empty configuration, for a command that has no file. */
     public static ConfigFile none() {
         return new ConfigFile(Map.of());
     }
@@ -40,15 +40,16 @@ public record ConfigFile(Map<String, Entry> entries) {
     /**
      * Reads a file.
      *
-     * @throws ConfigException if it is missing, unreadable, not YAML, not one flat mapping, or names a key twice
+     * @throws ConfigException if the file is missing, unreadable, not YAML or not one flat mapping, or has a duplicate
+     *     key
      */
     public static ConfigFile read(Path file) {
         try {
             if (Files.size(file) > MAX_BYTES) {
                 throw new ConfigException("Configuration file " + file + " is larger than " + MAX_BYTES
-                        + " bytes: that is no settings file. Name the right one with --config.");
+                        + " bytes, the limit for a configuration file. Check the path given by --config.");
             }
-            // Web pages and word processors put blanks that do not break between the words.
+            // Text copied from web pages and word processors may contain non-breaking spaces.
             return new Reader(file)
                     .read(SavedText.decode(Files.readAllBytes(file)).replace('\u00A0', ' '));
         } catch (NoSuchFileException e) {
@@ -64,9 +65,9 @@ public record ConfigFile(Map<String, Entry> entries) {
                                     e.getLocation() == null
                                             ? 1
                                             : e.getLocation().getLineNr())
-                            + ": this is not YAML: "
+                            + ": invalid YAML: "
                             + e.getOriginalMessage().lines().findFirst().orElse("")
-                            + ". Write one \"name: value\" a line.",
+                            + ". Write one \"name: value\" per line.",
                     e);
         } catch (MalformedEncodingException e) {
             throw new ConfigException("Configuration file " + file + " cannot be used: " + e.getMessage() + ".", e);
@@ -94,13 +95,13 @@ public record ConfigFile(Map<String, Entry> entries) {
                     return none();
                 }
                 if (first != JsonToken.START_OBJECT) {
-                    throw at(line(parser), "settings are expected as \"name: value\", one a line");
+                    throw at(line(parser), "expected one \"name: value\" per line");
                 }
                 while (parser.nextToken() == JsonToken.FIELD_NAME) {
                     readEntry(parser);
                 }
                 if (parser.nextToken() != null) {
-                    throw at(line(parser), "a second YAML document begins here. Keep one only");
+                    throw at(line(parser), "a second YAML document begins here. The file must contain only one");
                 }
             }
             return new ConfigFile(entries);
@@ -111,7 +112,7 @@ public record ConfigFile(Map<String, Entry> entries) {
             int line = line(parser);
             Integer earlier = lines.put(key, line);
             if (earlier != null) {
-                throw at(line, "setting \"" + key + "\" was given in line " + earlier + " already. Remove one of them");
+                throw at(line, "setting \"" + key + "\" is already set in line " + earlier + ". Remove one of them");
             }
             JsonToken token = parser.nextToken();
             String value = token == JsonToken.START_ARRAY ? list(parser, key) : scalar(parser, key, token);
@@ -128,18 +129,18 @@ public record ConfigFile(Map<String, Entry> entries) {
 
         private String scalar(JsonParser parser, String key, JsonToken token) throws IOException {
             if (isNull(parser, token)) {
-                throw at(line(parser), "setting \"" + key + "\" has no value. Write one, or remove the line");
+                throw at(line(parser), "setting \"" + key + "\" has no value. Add a value, or remove the line");
             }
             if (!token.isScalarValue()) {
                 throw at(
                         line(parser),
-                        "setting \"" + key + "\" must be a text, number, truth value or list of those, not a "
+                        "setting \"" + key + "\" must be a string, number, boolean or list of those, not a "
                                 + (token == JsonToken.START_OBJECT ? "mapping" : "nested list"));
             }
             return parser.getText();
         }
 
-        /** An empty value; {@code ""} in quotes is a text. */
+        /** Returns whether the value is missing. A quoted {@code ""} counts as a string. */
         private static boolean isNull(JsonParser parser, JsonToken token) throws IOException {
             return token == JsonToken.VALUE_NULL
                     || (token == JsonToken.VALUE_STRING

@@ -11,15 +11,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Gives a flag that is not on the command line its value: from the environment, else from the configuration file, else
- * its own default. Remembers where a value came from, because picocli's complaint about it names the flag only.
+ * Supplies the value of a flag that is not on the command line: from the environment, else from the configuration file,
+ * else the flag's own default. Records where each value came from, because picocli's error messages name only the flag.
  */
 public final class ConfiguredDefaults implements IDefaultValueProvider {
     private final Map<String, String> environment;
     private final ConfigFile file;
     private final Map<String, String> origins = new LinkedHashMap<>();
 
-    /** Reads the environment given, for tests, and the file. */
+    /** Creates a provider. The environment is a parameter so that tests can supply their own. */
     public ConfiguredDefaults(Map<String, String> environment, ConfigFile file) {
         this.environment = Map.copyOf(environment);
         this.file = file;
@@ -30,21 +30,26 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         if (!(argument instanceof OptionSpec option) || !SettingNames.isSetting(option)) {
             return null;
         }
-        String variable = SettingNames.variable(option);
-        String fromEnvironment = environment.get(variable);
-        if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
-            origins.put(option.longestName(), "environment variable " + variable);
-            return SettingText.normalize(option, fromEnvironment);
+        List<String> keys = SettingNames.acceptedKeys(option);
+        for (String key : keys) {
+            String variable = SettingNames.variable(key);
+            String fromEnvironment = environment.get(variable);
+            if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
+                origins.put(option.longestName(), "environment variable " + variable);
+                return SettingText.normalize(option, fromEnvironment);
+            }
         }
-        ConfigFile.Entry entry = file.entries().get(SettingNames.key(option));
-        if (entry == null) {
-            return null;
+        for (String key : keys) {
+            ConfigFile.Entry entry = file.entries().get(key);
+            if (entry != null) {
+                origins.put(option.longestName(), entry.place() + ", key \"" + key + "\"");
+                return SettingText.normalize(option, entry.value());
+            }
         }
-        origins.put(option.longestName(), entry.place() + ", key \"" + SettingNames.key(option) + "\"");
-        return SettingText.normalize(option, entry.value());
+        return null;
     }
 
-    /** Where the value of a flag was taken from, when it did not come from the command line. */
+    /** Returns the environment variable or file location that supplied a flag's value, if any. */
     public Optional<String> origin(ArgSpec argument) {
         return argument instanceof OptionSpec option
                 ? Optional.ofNullable(origins.get(option.longestName()))
@@ -52,29 +57,34 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
     }
 
     /**
-     * Refuses keys in the file that are no settings of the command.
+     * Rejects keys in the file that are not settings of the command, and a setting given under both of its names.
      *
-     * @throws ConfigException naming the first one, its line and the nearest known name
+     * @throws ConfigException naming the first such key and its line; for an unknown key also the closest known one
      */
     public void requireKnownKeys(CommandSpec command) {
         Set<String> known = SettingNames.keys(command);
         file.entries().forEach((key, entry) -> {
-            if (!known.contains(key)) {
+            String current = SettingNames.currentKey(key);
+            if (!known.contains(current)) {
                 throw new ConfigException(entry.place() + ": \"" + key + "\" is not a setting of `"
                         + command.qualifiedName() + "`. " + remedy(key, known));
+            }
+            if (!current.equals(key) && file.entries().containsKey(current)) {
+                throw new ConfigException(entry.place() + ": \"" + key + "\" is the former name of \"" + current
+                        + "\", which is also set. Remove one of them.");
             }
         });
     }
 
-    /** How many keys of the file are no settings of the command. */
+    /** Counts the keys in the file that are not settings of the command. */
     public long unknownKeys(CommandSpec command) {
         Set<String> known = SettingNames.keys(command);
         return file.entries().keySet().stream()
-                .filter(key -> !known.contains(key))
+                .filter(key -> !known.contains(SettingNames.currentKey(key)))
                 .count();
     }
 
-    /** The settings of a command, in the order of its help. */
+    /** Returns the visible settings of a command, in the order of its help. */
     public List<OptionSpec> settings(CommandSpec command) {
         return command.options().stream()
                 .filter(option -> SettingNames.isSetting(option) && !option.hidden())
@@ -84,6 +94,6 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
     private static String remedy(String key, Set<String> known) {
         return NearestName.to(key, known)
                 .map(name -> "Did you mean \"" + name + "\"?")
-                .orElse("It knows: " + String.join(", ", known) + ".");
+                .orElse("Known settings: " + String.join(", ", known) + ".");
     }
 }

@@ -6,18 +6,25 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Constants by their names in lower case, with dashes. The complaint about another word names them all. */
+/** Parses an enum constant from its lower-case name with dashes. The error message lists all valid names. */
 public abstract class ConstantConverter<E extends Enum<E>> implements ITypeConverter<E> {
     private final Class<E> type;
     private final String complaint;
 
-    /** @param complaint what is to be said of another word, for example {@code is not a mode} */
+    /**
+     * Creates a converter.
+     *
+     * @param complaint the error text that follows an invalid value, for example {@code is not a mode}
+     */
     protected ConstantConverter(Class<E> type, String complaint) {
         this.type = type;
         this.complaint = complaint;
     }
 
-    /** Looks at the constants only now: converters are made for every command, whichever is run. */
+    /**
+     * Reads the enum's constants only here, because converters are instantiated for all commands, not only the one that
+     * runs.
+     */
     @Override
     public final E convert(String value) {
         List<String> names = new ArrayList<>();

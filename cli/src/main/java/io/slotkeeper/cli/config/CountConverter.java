@@ -3,13 +3,17 @@ package io.slotkeeper.cli.config;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A whole number within bounds, which the complaint names. */
+/** Parses an integer within a range. The error message names the range. */
 public class CountConverter implements ITypeConverter<Integer> {
     private final String what;
     private final int lowest;
     private final int highest;
 
-    /** @param what is wanted, for the complaint: for example {@code a number of shards} */
+    /**
+     * Creates a converter.
+     *
+     * @param what the expected value for the error message, for example {@code a number of shards}
+     */
     protected CountConverter(String what, int lowest, int highest) {
         this.what = what;
         this.lowest = lowest;
@@ -61,7 +65,7 @@ public class CountConverter implements ITypeConverter<Integer> {
     public static final class Sources extends CountConverter {
         /** For picocli. */
         public Sources() {
-            super("a number of shards that send keys", 1, 1000);
+            super("a number of source shards", 1, 1000);
         }
     }
 
@@ -69,7 +73,7 @@ public class CountConverter implements ITypeConverter<Integer> {
     public static final class WindowSlots extends CountConverter {
         /** For picocli. */
         public WindowSlots() {
-            super("a number of slots of a window", 1, 1024);
+            super("a number of slots per batch", 1, 1024);
         }
     }
 
@@ -81,11 +85,11 @@ public class CountConverter implements ITypeConverter<Integer> {
         }
     }
 
-    /** Keys in a second, 0 to 999999999. */
+    /** Keys per second, 0 to 999999999. */
     public static final class Keys extends CountConverter {
         /** For picocli. */
         public Keys() {
-            super("a number of keys in a second", 0, 999_999_999);
+            super("a number of keys per second", 0, 999_999_999);
         }
     }
 

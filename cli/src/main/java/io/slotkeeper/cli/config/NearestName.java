@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the name that somebody probably meant. */
+/** Suggests the intended name for a misspelled one. */
 final class NearestName {
     private NearestName() {}
 
-    /** The known name with the fewest edits from the given one; empty when none is near. */
+    /** Returns the known name with the smallest edit distance, or empty if none is close. */
     static Optional<String> to(String given, Collection<String> known) {
         int limit = Math.max(2, given.length() / 3);
         return known.stream()
@@ -17,7 +17,7 @@ final class NearestName {
                         .thenComparing(name -> name));
     }
 
-    /** Levenshtein distance: insertions, deletions and replacements of one character. */
+    /** Returns the Levenshtein distance: the number of single-character insertions, deletions and replacements. */
     static int edits(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -3,7 +3,7 @@ package io.slotkeeper.cli.config;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A TCP port; 0 where the flag's description gives it a meaning. */
+/** Parses a TCP port. */
 public class PortConverter implements ITypeConverter<Integer> {
     private final int lowest;
 
@@ -25,7 +25,7 @@ public class PortConverter implements ITypeConverter<Integer> {
         return Integer.valueOf(value);
     }
 
-    /** Also accepts 0, for "off". */
+    /** Also accepts 0, which means "disabled" or "any free port", depending on the flag. */
     public static final class OrOff extends PortConverter {
         /** Accepts 0 to 65535. */
         public OrOff() {

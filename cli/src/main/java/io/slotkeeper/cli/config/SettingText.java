@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Values of files and of the environment as people write them: with blanks around them, with an editor's curly quotes, {@code yes} for
- * {@code true}, and lists separated by blanks. What is still wrong then is for the flag's own converter to refuse.
+ * Normalizes values from files and the environment. It accepts surrounding whitespace, curly quotes, {@code yes} for
+ * {@code true}, and lists separated by spaces. The flag's own converter rejects anything that is still invalid.
  */
 final class SettingText {
     private static final Pattern QUOTED =

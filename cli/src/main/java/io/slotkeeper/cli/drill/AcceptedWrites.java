@@ -3,11 +3,14 @@ package io.slotkeeper.cli.drill;
 import io.slotkeeper.cli.redis.NodeAddress;
 import java.util.List;
 
-/** What acknowledgements, in the order of their times, say about how long writes were held up. Times in nanoseconds. */
+/** Computes the write outage from acknowledgements that are sorted by time. All times are in nanoseconds. */
 final class AcceptedWrites {
     private AcceptedWrites() {}
 
-    /** From the last write that one node took to the first that another took; -1 when no other took any. */
+    /**
+     * Returns the time from the former primary's last acknowledgement to the first one from another node, or -1 if no
+     * other node acknowledged a write.
+     */
     static long nanosToAnother(List<Ack> acks, NodeAddress former, long faultNanos) {
         long last = faultNanos;
         for (Ack ack : acks) {
@@ -22,7 +25,7 @@ final class AcceptedWrites {
         return -1;
     }
 
-    /** The longest time between two accepted writes that ended after the fault. */
+    /** Returns the longest gap between two acknowledgements that ended after the fault. */
     static long longestGap(List<Ack> acks, long faultNanos) {
         long longest = 0;
         for (int i = 1; i < acks.size(); i++) {

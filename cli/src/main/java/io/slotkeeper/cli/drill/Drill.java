@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Faults on purpose, one after the other, measured by a client that writes. Nothing is done before {@link #check()} has found
- * nothing in the way. Used by one thread; methods block.
+ * Injects faults one at a time, and measures each with a client that writes. No fault is injected until
+ * {@link #check()} has passed. Not thread-safe; methods block.
  */
 public final class Drill {
     private final DrillCluster cluster;
@@ -29,23 +29,22 @@ public final class Drill {
     }
 
     /**
-     * Looks whether the cluster is healthy, and asks whoever would make the faults whether they would. Changes nothing.
+     * Checks that the cluster is healthy and that every fault is allowed, using dry runs. Changes nothing.
      *
-     * @throws CommandFailure that names everything in the way
+     * @throws CommandFailure listing every obstacle
      */
     public void check() {
         Optional<String> complaint = cluster.complaint();
         if (complaint.isPresent()) {
-            throw DrillCluster.refused("Only a healthy cluster is drilled, and " + stripped(complaint.get())
-                    + ". Mend that first; see `slotkeeper status`.");
+            throw DrillCluster.refused("A drill needs a healthy cluster, but " + stripped(complaint.get()) + ". Fix that first; see `slotkeeper status`.");
         }
         DrillTarget target = target();
         List<String> refusals = new ArrayList<>();
         for (DrilledFault fault : settings.faults()) {
             try {
                 if (fault == DrilledFault.KILL_LEADER && cluster.coordinators() < 2) {
-                    refusals.add(fault.label() + ": nobody is left to ask when the leader is killed; name all"
-                            + " coordinators by --coordinator");
+                    refusals.add(fault.label() + ": the drill needs another coordinator to query after the leader is killed; list all"
+                        + " coordinators in --coordinator");
                 }
                 cluster.request(fault, target, settings.hangFor(), true);
             } catch (ProblemException e) {
@@ -53,7 +52,7 @@ public final class Drill {
             }
         }
         if (!refusals.isEmpty()) {
-            throw DrillCluster.refused("Nothing was done, because not all of it can be:\n  "
+            throw DrillCluster.refused("Nothing was done, because some faults cannot be injected:\n  "
                     + String.join("\n  ", refusals.stream().distinct().toList()));
         }
     }
@@ -62,7 +61,7 @@ public final class Drill {
         return DrillTarget.of(cluster.status(), settings.shard().orElse(""));
     }
 
-    /** What would be done, one row for each fault. */
+    /** Returns the plan as a table, with one row per fault. */
     public Table plan() {
         DrillTarget target = target();
         Table table = new Table("FAULT", "TARGET", "WHAT", "FOR>", "BOUND>");
@@ -78,23 +77,18 @@ public final class Drill {
         return table;
     }
 
-    /** What the writers do, in a sentence for the plan. */
+    /** Describes the write load, for the plan. */
     public String writers() {
         DrillTarget target = target();
-        return "Two writers set keys " + DrillRun.PREFIX + "* in slots "
-                + target.slots().get(0) + " to "
-                + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard()
-                + " meanwhile, one in about a millisecond each; the keys are removed in the end, and expire after "
-                + DrillRun.EXPIRY.toMinutes()
-                + " minutes at the latest. Who is primary is looked up anew before each fault.";
+        return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in slots " + target.slots().get(0) + " to " + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard() + ", each about once per millisecond. The keys are deleted afterwards, or expire after " + DrillRun.EXPIRY.toMinutes() + " minutes. The current primary is looked up before each fault.";
     }
 
     /**
-     * Makes the faults until one does not go as it must.
+     * Injects the faults in order, and stops at the first one that fails its check. If a fault is refused or the
+     * cluster does not recover, the report holds that error.
      *
-     * @param progress gets a sentence before each
-     * @return one outcome for each fault that was made
-     * @throws CommandFailure if a fault is refused or the cluster does not get healthy again
+     * @param progress receives one line before each fault
+     * @return a report with one outcome per injected fault
      */
     public DrillReport run(Consumer<String> progress) {
         DrillRun run = new DrillRun(cluster, settings, access);
@@ -114,7 +108,7 @@ public final class Drill {
         return new DrillReport(outcomes, Optional.empty());
     }
 
-    /** The plan for programs. */
+    /** Returns the plan for JSON output. */
     public List<Map<String, Object>> planJson() {
         DrillTarget target = target();
         List<Map<String, Object>> plan = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** The cluster that is drilled, as its coordinators tell of it. Methods block. */
+/** The cluster under a drill, accessed through the coordinators' REST API. Methods block. */
 final class DrillCluster {
     private static final Duration ANSWER = Duration.ofSeconds(15);
     private static final long POLL_NANOS = 50_000_000;
@@ -30,12 +30,15 @@ final class DrillCluster {
         return Json.parse(client.get("/v1/status"));
     }
 
-    /** How many coordinators were named. */
+    /** Returns the number of coordinators given with {@code --coordinator}. */
     int coordinators() {
         return each.size();
     }
 
-    /** What is not well; every coordinator that was named has to answer, and all have to agree on the leader. */
+    /**
+     * Returns the first health problem, if any. Every listed coordinator must respond, and all must agree on the
+     * leader.
+     */
     Optional<String> complaint() {
         try {
             String leader = "";
@@ -60,7 +63,7 @@ final class DrillCluster {
     /**
      * Waits until the cluster is healthy.
      *
-     * @return what is still not well in the end; empty when all is
+     * @return the problem that remains at the timeout; empty if the cluster is healthy
      */
     Optional<String> awaitHealthy(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -73,10 +76,10 @@ final class DrillCluster {
     }
 
     /**
-     * Asks for a fault.
+     * Requests a fault.
      *
-     * @return what is done, in a sentence
-     * @throws CommandFailure if it is refused
+     * @return the coordinator's description of the fault
+     * @throws CommandFailure if the fault is refused
      */
     String request(DrilledFault fault, DrillTarget target, Duration hangFor, boolean dryRun) {
         Map<String, Object> body = new LinkedHashMap<>();
@@ -95,7 +98,7 @@ final class DrillCluster {
                 Json.parse(client.post("/v1/drills", Json.write(body), ANSWER)).path("text"));
     }
 
-    /** The number of the newest entry of the history. */
+    /** Returns the sequence number of the newest history event. */
     long newestEntry() {
         return Json.elements(Json.parse(client.get("/v1/history?limit=1")).path("history"))
                 .mapToLong(entry -> entry.path("sequence").asLong())
@@ -103,7 +106,7 @@ final class DrillCluster {
                 .orElse(0);
     }
 
-    /** What the history says of the last promotion of a shard since an entry. */
+    /** Returns what the history reports about the shard's last promotion after the given sequence number. */
     DrillOutcome.Reported promotion(String shard, long since) {
         JsonNode history =
                 Json.parse(client.get("/v1/history?limit=1000&since=" + since)).path("history");

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** The writers of one drill and what they have seen. */
+/** The writers of one drill, and the acknowledgements and errors that they have received. */
 final class DrillLoad implements AutoCloseable {
     private static final int WRITERS = 2;
     private static final long POLL_NANOS = 5_000_000;
@@ -38,12 +38,12 @@ final class DrillLoad implements AutoCloseable {
         }
     }
 
-    /** Returns whether this many writes have been acknowledged in time. */
+    /** Waits until this many writes are acknowledged. Returns false on timeout. */
     boolean awaitWrites(int count, Duration timeout) {
         return await(() -> acks.size() >= count, timeout);
     }
 
-    /** Returns whether another node has acknowledged in time a write that was sent after the given instant. */
+    /** Waits until another node acknowledges a write that was sent after the given time. Returns false on timeout. */
     boolean awaitOtherNode(NodeAddress former, long afterNanos, Duration timeout) {
         return await(
                 () -> acks.stream()
@@ -55,7 +55,7 @@ final class DrillLoad implements AutoCloseable {
     private boolean await(BooleanSupplier condition, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
-            // A writer ends early only by an exception, which this passes on.
+            // A writer only stops early by throwing, and getNow rethrows that exception.
             running.forEach(writer -> writer.getNow(null));
             if (System.nanoTime() - deadline > 0) {
                 return false;
@@ -65,14 +65,14 @@ final class DrillLoad implements AutoCloseable {
         return true;
     }
 
-    /** In the order of their acknowledgement. */
+    /** Returns the acknowledged writes, in the order of their acknowledgement. */
     List<Ack> acks() {
         return acks.stream()
                 .sorted((one, other) -> Long.signum(one.ackedNanos() - other.ackedNanos()))
                 .toList();
     }
 
-    /** The number of failed attempts, by error code. */
+    /** Returns the number of failed attempts by error code. */
     Map<String, Long> errors() {
         return Map.copyOf(errors);
     }

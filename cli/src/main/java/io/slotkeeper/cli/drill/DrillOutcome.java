@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one fault cost.
+ * The measured impact of one fault.
  *
- * @param fault which
- * @param target what was hit
- * @param heldUpMillis longest time without an accepted write: for a fault that promotes, from the last write that the old
- *     primary took to the first that the new one took
- * @param boundMillis how long that may be
- * @param errors failed attempts to write, by kind
- * @param writes what became of the acknowledged writes
- * @param reported what the history says
- * @param healthyMillis from the fault until the cluster was healthy again
+ * @param fault the injected fault
+ * @param target the affected shard, node or coordinator
+ * @param heldUpMillis the longest time without an acknowledged write. For a fault that causes a promotion, it runs from
+ *     the old primary's last write to the new primary's first
+ * @param boundMillis the longest acceptable write outage
+ * @param errors the number of failed write attempts by error code
+ * @param writes the counts of acknowledged and lost writes
+ * @param reported what the history reports about the promotion
+ * @param healthyMillis the time from the fault until the cluster was healthy again
  */
 record DrillOutcome(
         DrilledFault fault,
@@ -27,14 +27,14 @@ record DrillOutcome(
         Writes writes,
         Reported reported,
         long healthyMillis) {
-    /** Acknowledged writes, and those of them that are missing or cannot be read. */
+    /** The number of acknowledged writes, and how many of them are missing or unreadable. */
     record Writes(long acknowledged, long lost) {}
 
     /**
-     * What the history says of the promotion.
+     * What the history reports about the promotion.
      *
-     * @param cause reason code of the election; empty when there was none
-     * @param lossBytes the reported gap of replication in bytes; absent when nothing was promoted
+     * @param cause the reason code of the election; empty if there was none
+     * @param lossBytes the estimated replication gap in bytes; empty if no replica was promoted
      */
     record Reported(String cause, Optional<Long> lossBytes) {}
 
@@ -42,17 +42,17 @@ record DrillOutcome(
         errors = Map.copyOf(errors);
     }
 
-    /** Why the drill did not go as it must; empty when it did. */
+    /** Returns why the fault failed its check, or empty if it passed. */
     Optional<String> failure() {
         if (heldUpMillis > boundMillis) {
             return Optional.of(String.format(
                     java.util.Locale.ROOT,
-                    "writes were held up for %.0f ms, more than the bound of %d ms",
+                    "writes were unavailable for %.0f ms, more than the bound of %d ms",
                     heldUpMillis,
                     boundMillis));
         }
         if (writes.lost() > 0 && !fault.mayLose()) {
-            return Optional.of(writes.lost() + " acknowledged writes are missing, and this fault must lose none");
+            return Optional.of(writes.lost() + " acknowledged writes are missing, but this fault must not lose any");
         }
         return Optional.empty();
     }

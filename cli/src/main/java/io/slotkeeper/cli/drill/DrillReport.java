@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What came of a drill.
+ * The result of a drill.
  *
- * @param outcomes of the faults that were made, in their order
- * @param stopped why it could not go on, if so
+ * @param outcomes the outcomes of the injected faults, in order
+ * @param stopped the error that stopped the drill early, if any
  */
 public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> stopped) {
     /** Copies the list. */
@@ -24,14 +24,14 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
         outcomes = List.copyOf(outcomes);
     }
 
-    /** Why a fault did not go as it must; empty when all did that were made. */
+    /** Returns why the first failing fault failed its check, or empty if all injected faults passed. */
     public Optional<String> failure() {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.failure().map(why -> outcome.fault().label() + ": " + why).stream())
                 .findFirst();
     }
 
-    /** One row for each fault. */
+    /** Returns a table with one row per fault. */
     public Table table() {
         Table table =
                 new Table("FAULT", "TARGET", "RTO>", "BOUND>", "CAUSE", "ERRORS", "WRITES>", "LOST>", "REPORTED>");
@@ -64,7 +64,7 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
                                 .collect(Collectors.joining(", "));
     }
 
-    /** For programs. */
+    /** Returns the report for JSON output. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("drills", outcomes.stream().map(DrillOutcome::json).toList());

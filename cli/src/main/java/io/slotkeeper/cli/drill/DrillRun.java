@@ -12,21 +12,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Makes one fault under a write load of its own:
+ * Injects one fault under its own write load:
  *
  * <ol>
- *   <li>write to the shard until the writers are warm;
- *   <li>ask for the fault;
- *   <li>wait until another node takes writes, where the fault promotes, and until the cluster is healthy again;
- *   <li>stop writing, read every acknowledged key back, remove them all.
+ *   <li>Write to the shard until the writers are warmed up.
+ *   <li>Request the fault.
+ *   <li>If the fault causes a promotion, wait until another node accepts writes. Then wait until the cluster is
+ *       healthy.
+ *   <li>Stop writing, read back every acknowledged key, and delete the keys.
  * </ol>
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 final class DrillRun {
-    /** Stands before every key that a drill writes. */
+    /** The prefix of every key that a drill writes. */
     static final String PREFIX = "slotkeeper:drill:";
-    /** How long such a key stays when it cannot be removed. */
+    /** The TTL of those keys, in case they cannot be deleted. */
     static final Duration EXPIRY = Duration.ofMinutes(10);
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -34,9 +35,9 @@ final class DrillRun {
 
     private static final int WARM_WRITES = 1000;
     private static final Duration WARM_WITHIN = Duration.ofSeconds(30);
-    /** Less than the time that a connection waits for an answer. */
+    /** The timeout of {@code WAIT}. It must be shorter than the call timeout. */
     private static final Duration REPLICATED_WITHIN = Duration.ofMillis(1500);
-    /** Long enough for what a fault breaks to show in the status. */
+    /** Long enough for the effects of a fault to appear in the status. */
     private static final Duration WATCHED = Duration.ofSeconds(2);
 
     private final DrillCluster cluster;
@@ -50,9 +51,10 @@ final class DrillRun {
     }
 
     /**
-     * Makes it, and waits until the cluster is healthy again.
+     * Injects the fault, and waits until the cluster is healthy again.
      *
-     * @throws io.slotkeeper.commandline.CommandFailure if the fault is refused, no replica takes over, or the cluster stays unhealthy
+     * @throws io.slotkeeper.commandline.CommandFailure if the fault is refused, no replica takes over, or the cluster
+     *     stays unhealthy
      */
     DrillOutcome make(DrilledFault fault) {
         DrillTarget target = DrillTarget.of(cluster.status(), settings.shard().orElse(""));
@@ -78,9 +80,8 @@ final class DrillRun {
             long lost = keys.countLost();
             keys.remove();
             if (complaint.isPresent()) {
-                throw DrillCluster.refused("After " + fault.label() + " the cluster was not healthy again within "
-                        + settings.settle().toSeconds() + " s: " + complaint.get()
-                        + ". Nothing more is drilled; whatever restarts your processes may have to be looked at.");
+                throw DrillCluster.refused("After " + fault.label() + " the cluster did not become healthy within " + settings.settle().toSeconds() + " s: " + complaint.get() + ". The remaining faults were skipped. Check that your service manager restarts killed"
+                        + " processes.");
             }
             return outcome(fault, target, load, begun, lost, entry, healthyMillis);
         }
@@ -110,16 +111,14 @@ final class DrillRun {
 
     private static void warm(DrillLoad load, DrillTarget target) {
         if (!load.awaitWrites(WARM_WRITES, WARM_WITHIN)) {
-            throw DrillCluster.refused("Shard " + target.shard() + " takes no writes from here ("
-                    + load.errors() + " at " + target.nodes()
-                    + "), so nothing was drilled. Are its nodes reachable from this machine, and is the password right"
-                    + " (--redis-user, --redis-password-file)?");
+            throw DrillCluster.refused("Cannot write to shard " + target.shard() + " (" + load.errors() + " at " + target.nodes() + "), so no fault was injected. Check that its nodes are reachable from this machine, and"
+                        + " check --redis-user and --redis-password-file.");
         }
     }
 
     /**
-     * Waits until every replica has acknowledged a write: after a full copy Redis calls a replica's link up
-     * before it sends it anything.
+     * Waits until every replica has acknowledged a write. After a full sync, Redis reports the replication link as up
+     * before it streams any writes to the replica.
      */
     private static void awaitReplicas(RedisSession redis, DrillTarget target) {
         int replicas = target.nodes().size() - 1;
@@ -132,11 +131,11 @@ final class DrillRun {
             if (Long.parseLong(reached) < replicas) {
                 throw DrillCluster.refused("Only " + reached + " of " + replicas + " replicas of shard "
                         + target.shard() + " received a write within " + REPLICATED_WITHIN.toMillis()
-                        + " ms, so nothing was drilled. See `slotkeeper status`.");
+                        + " ms, so no fault was injected. See `slotkeeper status`.");
             }
         } catch (RedisCallException e) {
             throw DrillCluster.refused("Primary " + target.primary() + " did not answer before the drill ("
-                    + e.getMessage() + "), so nothing was drilled.");
+                    + e.getMessage() + "), so no fault was injected.");
         }
     }
 
@@ -145,12 +144,12 @@ final class DrillRun {
                 settings.boundOf(fault).multipliedBy(2).plus(settings.hangFor()).plus(WATCHED);
         if (!load.awaitOtherNode(target.primary(), begun, limit)) {
             throw DrillCluster.refused("After " + fault.label() + " of " + target.primary() + " no other node of shard "
-                    + target.shard() + " took a write within " + limit.toSeconds() + " s; failed attempts: "
+                    + target.shard() + " accepted a write within " + limit.toSeconds() + " s; failed attempts: "
                     + load.errors() + ". See `slotkeeper history`.");
         }
     }
 
-    /** A fault that lasts is over only then; any other shows soon. */
+    /** Waits until a hang has ended, and at least long enough for any fault to appear in the status. */
     private void awaitOver(DrilledFault fault, long begun) {
         long lasts = fault.lasts() ? settings.hangFor().plus(PAUSE).toNanos() : 0;
         long until = begun + Math.max(lasts, WATCHED.toNanos());
@@ -168,7 +167,7 @@ final class DrillRun {
         };
     }
 
-    /** What would be hit, for the plan. */
+    /** Returns the fault's name, target and description, for the plan. */
     static List<String> words(DrilledFault fault, DrillTarget target) {
         return List.of(fault.label(), nameOf(fault, target), fault.text());
     }

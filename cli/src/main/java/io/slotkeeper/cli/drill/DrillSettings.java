@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be drilled.
+ * The parameters of a drill.
  *
- * @param faults in this order; never empty
- * @param shard whose nodes are hit; absent: the first one
- * @param hangFor how long a node stays stopped
- * @param bound how long writes may be held up; absent: the fault's own bound
- * @param settle how long the cluster may take to be healthy again
+ * @param faults the faults to inject, in order; never empty
+ * @param shard the target shard; empty for the first shard
+ * @param hangFor how long a hung node stays stopped
+ * @param bound the longest acceptable write outage; empty for each fault's default
+ * @param settle the timeout for the cluster to become healthy again
  */
 public record DrillSettings(
         List<DrilledFault> faults,

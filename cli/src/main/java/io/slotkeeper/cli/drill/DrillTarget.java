@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A shard as it is now.
+ * The current layout of the shard under a drill.
  *
- * @param shard id
- * @param primary address of the primary
- * @param primaryAgent its agent
- * @param replicaAgent agent of the first replica
- * @param nodes addresses of all its nodes
- * @param slots some of its slots, to write to
+ * @param shard the shard ID
+ * @param primary the primary's address
+ * @param primaryAgent the name of the primary's agent
+ * @param replicaAgent the name of the first replica's agent
+ * @param nodes the addresses of all nodes of the shard
+ * @param slots a few of the shard's slots, for the writers
  */
 record DrillTarget(
         String shard,
@@ -29,10 +29,10 @@ record DrillTarget(
     private static final int SLOTS = 8;
 
     /**
-     * Finds it in the answer to {@code GET /v1/status}.
+     * Finds the shard in the response of {@code GET /v1/status}.
      *
-     * @param wanted shard id; empty for the first shard
-     * @throws CommandFailure if there is no such shard, or it has no replica
+     * @param wanted the shard ID; empty for the first shard
+     * @throws CommandFailure if the shard does not exist or has no replica
      */
     static DrillTarget of(JsonNode status, String wanted) {
         JsonNode shard = Json.elements(status.path("shards"))
@@ -50,7 +50,7 @@ record DrillTarget(
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
-                        "Shard " + id + " has no replica: nobody could take over. Name another by --shard."));
+                        "Shard " + id + " has no replica to fail over to. Choose another shard with --shard."));
         List<NodeAddress> nodes = new ArrayList<>(List.of(NodeAddress.of(shard.path("primary"))));
         Json.elements(shard.path("replicas")).forEach(node -> nodes.add(NodeAddress.of(node)));
         return new DrillTarget(
@@ -70,7 +70,7 @@ record DrillTarget(
                 .orElse("");
     }
 
-    /** The first slots of the shard's ranges. */
+    /** Returns the first few slots of the shard's ranges. */
     private static List<Integer> slots(JsonNode ranges) {
         return Json.elements(ranges)
                 .flatMap(range -> java.util.stream.IntStream.rangeClosed(

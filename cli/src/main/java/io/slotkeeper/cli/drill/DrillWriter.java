@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Writes new keys to the slots of a shard in turn. Like an application, it repeats a write until some node acknowledges it. */
+/**
+ * Writes new keys to the slots of a shard in round-robin order. Like an application, it retries a write until some node
+ * acknowledges it.
+ */
 final class DrillWriter implements Runnable {
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(250);
     private static final long PAUSE_NANOS = 1_000_000;
@@ -30,8 +33,10 @@ final class DrillWriter implements Runnable {
     private volatile boolean stopped;
 
     /**
-     * @param prefix precedes the names of this writer's keys
-     * @param errors receives the code of each failed attempt; a redirection is no failure
+     * Creates a writer.
+     *
+     * @param prefix the prefix of this writer's keys
+     * @param errors receives the error code of each failed attempt; a redirection does not count as a failure
      */
     DrillWriter(DrillTarget target, RedisAccess access, String prefix, Consumer<Ack> acks, Consumer<String> errors) {
         this.target = target;

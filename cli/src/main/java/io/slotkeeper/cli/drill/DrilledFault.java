@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The faults that {@code slotkeeper drill} makes. A bound is what the fault should cost at most with the default settings, on a
- * machine that has some time to spare: how long a client that writes is held up.
+ * The faults that {@code slotkeeper drill} injects. Each has a bound: the longest write outage that the fault should
+ * cause with default settings, on a machine with spare CPU.
  */
 public enum DrilledFault {
     CRASH_PRIMARY("crash", Role.PRIMARY, "kill -9 of the primary's process", Duration.ofSeconds(1)),
@@ -15,10 +15,10 @@ public enum DrilledFault {
     HANG_REPLICA("hang", Role.REPLICA, "SIGSTOP of a replica's process", Duration.ofSeconds(1)),
     SWITCHOVER("switchover", Role.SHARD, "planned switchover to a replica", Duration.ofSeconds(1)),
     KILL_AGENT("kill-agent", Role.PRIMARY, "kill of the primary's agent", Duration.ofSeconds(1)),
-    HAND_OVER_LEADER("hand-over", Role.LEADER, "hand-over of the coordinators' leadership", Duration.ofSeconds(1)),
-    KILL_LEADER("kill-leader", Role.LEADER, "kill of the leading coordinator", Duration.ofSeconds(1));
+    HAND_OVER_LEADER("hand-over", Role.LEADER, "leadership transfer to another coordinator", Duration.ofSeconds(1)),
+    KILL_LEADER("kill-leader", Role.LEADER, "kill of the leader coordinator", Duration.ofSeconds(1));
 
-    /** Whom a fault hits. */
+    /** The target of a fault. */
     enum Role {
         PRIMARY,
         REPLICA,
@@ -38,19 +38,19 @@ public enum DrilledFault {
         this.bound = bound;
     }
 
-    /** By its name on the command line. */
+    /** Looks up a fault by its command-line name. */
     public static Optional<DrilledFault> of(String label) {
         return Arrays.stream(values())
                 .filter(fault -> fault.label().equals(label))
                 .findFirst();
     }
 
-    /** Its name on the command line. */
+    /** Returns the name on the command line. */
     public String label() {
         return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
     }
 
-    /** Its name in REST. */
+    /** Returns the name in the REST API. */
     String wire() {
         return wire;
     }
@@ -59,27 +59,27 @@ public enum DrilledFault {
         return role;
     }
 
-    /** What it is, in a few words. */
+    /** Returns a short description. */
     public String text() {
         return text;
     }
 
-    /** The usual bound. */
+    /** Returns the default bound. */
     Duration bound() {
         return bound;
     }
 
-    /** Whether another node is the primary afterwards. */
+    /** Returns whether the fault makes another node the primary. */
     boolean promotes() {
         return this == CRASH_PRIMARY || this == HANG_PRIMARY || this == SWITCHOVER;
     }
 
-    /** Whether an acknowledged write may be missing afterwards: Redis replicates asynchronously. */
+    /** Returns whether the fault may lose acknowledged writes, because Redis replicates asynchronously. */
     boolean mayLose() {
         return this == CRASH_PRIMARY || this == HANG_PRIMARY;
     }
 
-    /** Whether it lasts for a time that is chosen. */
+    /** Returns whether the fault lasts for {@code --hang-for}. */
     boolean lasts() {
         return wire.equals("hang");
     }

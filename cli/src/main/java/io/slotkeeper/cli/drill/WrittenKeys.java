@@ -20,7 +20,11 @@ final class WrittenKeys {
     private final List<NodeAddress> nodes;
     private final List<List<Ack>> batches = new ArrayList<>();
 
-    /** @param nodes the nodes that may own the keys now */
+    /**
+     * Groups the acknowledged writes into batches by slot.
+     *
+     * @param nodes the nodes that may own the keys now
+     */
     WrittenKeys(RedisSession redis, List<NodeAddress> nodes, List<Ack> acks) {
         this.redis = redis;
         this.nodes = nodes;
@@ -43,12 +47,12 @@ final class WrittenKeys {
                 .sum();
     }
 
-    /** Keys that cannot be removed expire by themselves. */
+    /** Deletes the keys. Keys that cannot be deleted expire through their TTL. */
     void remove() {
         batches.forEach(batch -> atOwner("DEL", batch));
     }
 
-    /** Only the primary of the slot executes the commands; the other nodes redirect them. */
+    /** Tries each node until the slot's primary executes the commands. The other nodes reply with a redirection. */
     private Optional<List<String>> atOwner(String command, List<Ack> batch) {
         List<List<String>> commands =
                 batch.stream().map(ack -> List.of(command, ack.key())).toList();

@@ -3,10 +3,11 @@ package io.slotkeeper.cli.output;
 import io.slotkeeper.commandline.Style;
 
 /**
- * A piece of a table.
+ * A table cell.
  *
- * @param text without colours; control characters are shown as {@code ?}, so that no name can command the terminal
- * @param style its meaning
+ * @param text the text without colours. Control characters become {@code ?}, so that a name cannot inject terminal
+ *     escape sequences
+ * @param style the style, which determines the colour
  */
 public record Cell(String text, Style style) {
     /** Replaces control characters. */
@@ -14,12 +15,12 @@ public record Cell(String text, Style style) {
         text = text.replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** Without a meaning. */
+    /** Returns a plain cell. */
     public static Cell of(Object value) {
         return new Cell(String.valueOf(value), Style.PLAIN);
     }
 
-    /** With a meaning. */
+    /** Returns a styled cell. */
     public static Cell of(Object value, Style style) {
         return new Cell(String.valueOf(value), style);
     }

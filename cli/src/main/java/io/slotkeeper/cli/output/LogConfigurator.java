@@ -11,31 +11,32 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * The log of every command: to standard error, warnings of others and what our own parts tell. A file would do as well, but then each process
- * loads an XML parser and some 500 classes to read it. Whoever brings a configuration of his own (a {@code logback.xml} on the class path,
- * {@code -Dlogback.configurationFile}) gets that one.
+ * Configures logging for every command: to standard error, at INFO for Slotkeeper and WARN for libraries.
+ *
+ * <p>This is code instead of a {@code logback.xml}, which would make each process load an XML parser and about 500
+ * classes. A user's own configuration takes precedence: a {@code logback.xml} on the class path, or
+ * {@code -Dlogback.configurationFile}.
  */
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     private static final Map<String, Level> LEVELS = Map.ofEntries(
             Map.entry(Logger.ROOT_LOGGER_NAME, Level.WARN),
             Map.entry("io.slotkeeper", Level.INFO),
-            // A member that leaves is told by our own log; theirs has hundreds of lines about it.
+            // Slotkeeper logs departed members itself. Hazelcast would log hundreds of lines for each.
             Map.entry("com.hazelcast", Level.ERROR),
-            // Hazelcast writes under the name of this subclass.
+            // Hazelcast logs under the name of this subclass.
             Map.entry("io.slotkeeper.bus.PatientJoiner", Level.ERROR),
             Map.entry("io.vertx.core.eventbus.impl.clustered", Level.ERROR),
-            // What fails when a member dies in the middle of a join is tried again; what becomes of it stands in our
-            // own log.
+            // Operations that fail when a member dies during a join are retried, and Slotkeeper logs the outcome.
             Map.entry("com.hazelcast.internal.cluster.impl.operations", Level.OFF),
             Map.entry("io.vertx.core.impl.VertxImpl", Level.OFF),
-            // "Connection reset": a peer died. Whoever used the connection knows what that means.
+            // "Connection reset" means that a peer died. The code that uses the connection handles that.
             Map.entry("io.vertx.core.net.impl.ConnectionBase", Level.OFF),
             Map.entry("io.vertx.redis.client.impl.RedisConnectionManager", Level.OFF),
-            // "Failed to register an accepted channel": somebody connected in the moment in which this process stopped.
+            // "Failed to register an accepted channel" means that a client connected while this process was stopping.
             Map.entry("io.netty.bootstrap.ServerBootstrap", Level.ERROR),
             Map.entry("org.apache.ratis.grpc.server", Level.ERROR),
-            // Vert.x registers its gauges anew with every consumer, around one counter; Micrometer warns of the second
-            // time.
+            // Vert.x registers its gauges again for every consumer, backed by the same counter. Micrometer warns about
+            // the duplicates.
             Map.entry("io.micrometer.core.instrument.MeterRegistry", Level.ERROR));
 
     @Override

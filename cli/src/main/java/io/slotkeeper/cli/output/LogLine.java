@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * {@code 2026-01-02 03:04:05.678 INFO  control shard=s1 term=2 - text}, with the fields that are present. A pattern would take a
- * regular expression for each field of each line, and keep 130 classes in every agent.
+ * Formats a log line as {@code 2026-01-02 03:04:05.678 INFO  control shard=s1 term=2 - text}, with the MDC fields that
+ * are present. A Logback pattern would run a regular expression for each field of each line, and keep 130 classes
+ * loaded in every agent.
  */
 public final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final List<String> FIELDS = List.of("cluster", "shard", "node", "term", "version");
@@ -22,7 +23,7 @@ public final class LogLine extends LayoutBase<ILoggingEvent> {
 
     private LogLine() {}
 
-    /** For an appender of that context; started. */
+    /** Returns a started encoder for an appender in the given context. */
     public static Encoder<ILoggingEvent> encoder(Context context) {
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(context);

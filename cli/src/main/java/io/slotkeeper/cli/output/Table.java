@@ -8,11 +8,12 @@ import java.util.List;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * A table of text with a heading. Never wider than {@link #MAX_WIDTH}: when the contents are, the widest columns are
- * narrowed and their texts wrapped, between words first and inside them only when that is not enough. Used by one thread.
+ * A text table with a heading row, at most {@link #MAX_WIDTH} characters wide. If the content is wider, the widest
+ * columns are narrowed and their text is wrapped: between words first, and inside words only if necessary. Not
+ * thread-safe.
  */
 public final class Table {
-    /** Columns of the narrowest terminal that everything fits. */
+    /** The terminal width that all output must fit. */
     public static final int MAX_WIDTH = 100;
 
     private static final int GAP = 2;
@@ -21,7 +22,7 @@ public final class Table {
     private final List<String> headings;
     private final List<List<Cell>> rows = new ArrayList<>();
 
-    /** A heading that ends in {@code >} aligns its column to the right. */
+    /** Creates an empty table. A heading that ends in {@code >} right-aligns its column. */
     public Table(String... headings) {
         this.headings = List.of(headings);
     }
@@ -29,7 +30,7 @@ public final class Table {
     /**
      * Adds a row.
      *
-     * @throws IllegalArgumentException if it has another number of cells than the heading
+     * @throws IllegalArgumentException if the number of cells differs from the number of columns
      */
     public Table row(Cell... cells) {
         if (cells.length != headings.size()) {
@@ -40,17 +41,20 @@ public final class Table {
         return this;
     }
 
-    /** Whether it has no rows. */
+    /** Returns whether the table has no rows. */
     public boolean isEmpty() {
         return rows.isEmpty();
     }
 
-    /** The lines, with colours when {@code ansi} is on. Ends with a line break; a table without rows is empty. */
+    /**
+     * Renders the table, with colours if {@code ansi} is enabled. The result ends with a line break, or is empty if
+     * there are no rows.
+     */
     public String render(Ansi ansi) {
         return render(ansi, MAX_WIDTH);
     }
 
-    /** As above, for a screen of this many columns; a very narrow one is exceeded. */
+    /** Renders the table for a screen of the given width. The result may exceed a very narrow screen. */
     public String render(Ansi ansi, int columns) {
         if (rows.isEmpty()) {
             return "";
@@ -132,7 +136,10 @@ public final class Table {
         return words;
     }
 
-    /** Takes single characters from what is the widest column then: so the others stay whole as long as possible. */
+    /**
+     * Repeatedly removes one character from the widest column, so that the other columns stay unwrapped as long as
+     * possible.
+     */
     private static void narrow(int[] widths, int[] least, int columns) {
         while (Arrays.stream(widths).sum() + GAP * (widths.length - 1) > columns) {
             int widest = -1;

@@ -3,7 +3,7 @@ package io.slotkeeper.cli.output;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Breaks texts into lines, at blanks where there are some. */
+/** Wraps text into lines, at spaces where possible. */
 public final class TextWrap {
     private TextWrap() {}
 
@@ -11,7 +11,7 @@ public final class TextWrap {
         return text.codePointCount(0, text.length());
     }
 
-    /** Lines of at most {@code width} characters; at least one line. */
+    /** Returns at least one line, each with at most {@code width} characters. */
     public static List<String> lines(String text, int width) {
         List<String> lines = new ArrayList<>();
         String rest = text;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Agents of this process on one member of the cluster, which bears the name of the first. */
+/** The agents of this process. They share one Hazelcast member, which is named after the first agent. */
 final class AgentGroup implements RunningPart {
     private final Optional<ClusterIdentity> identity;
     private final List<AgentOptions> options;
@@ -31,9 +31,9 @@ final class AgentGroup implements RunningPart {
     private volatile ClusterBus bus;
 
     /**
-     * Nothing is started yet.
+     * Validates the settings without starting anything.
      *
-     * @throws IllegalArgumentException with the rule that a setting breaks
+     * @throws IllegalArgumentException if a setting is invalid
      */
     AgentGroup(List<AgentSettings> settings) {
         AgentSettings first = settings.get(0);
@@ -49,7 +49,7 @@ final class AgentGroup implements RunningPart {
                 identity);
     }
 
-    /** Starts the agents; they find the coordinators by themselves. */
+    /** Starts the agents, which discover the coordinators on their own. */
     Starting start() {
         identity.ifPresent(ClusterIdentity::watch);
         return Starting.of(HazelcastBus.start(busOptions)
@@ -78,7 +78,7 @@ final class AgentGroup implements RunningPart {
         for (AgentOptions each : options) {
             Agent agent = new Agent(joined.vertx(), joined.lines(), each);
             agent.dismissed()
-                    .onSuccess(dismissal -> ended.complete("Agent " + each.name() + " was dismissed: "
+                    .onSuccess(dismissal -> ended.complete("Agent " + each.name() + " was dismissed by the leader: "
                             + dismissal.text() + " [" + dismissal.code() + "]"));
             agents.add(agent);
         }
@@ -120,19 +120,19 @@ final class AgentGroup implements RunningPart {
     private static Address outside(String text) {
         RedisAddress address = RedisAddress.parse(text);
         if (address.isUnix()) {
-            throw new IllegalArgumentException("--outside '" + text + "' is not an address: write HOST:PORT");
+            throw new IllegalArgumentException("--outside '" + text + "' is not an address: use HOST:PORT");
         }
         return new Address(address.host(), address.port());
     }
 
-    /** {@code host:port} or {@code host:port@busport}. */
+    /** Parses {@code host:port} or {@code host:port@busport}. */
     private static AgentOptions.Announce announce(String text) {
         int at = text.lastIndexOf('@');
         RedisAddress address = RedisAddress.parse(at < 0 ? text : text.substring(0, at));
         String busPort = at < 0 ? "0" : text.substring(at + 1);
         if (address.isUnix() || !busPort.matches("\\d{1,5}")) {
             throw new IllegalArgumentException(
-                    "--announce '" + text + "' is not an address: write HOST:PORT or HOST:PORT@BUSPORT");
+                    "--announce '" + text + "' is not an address: use HOST:PORT or HOST:PORT@BUSPORT");
         }
         return new AgentOptions.Announce(address.host(), address.port(), Integer.parseInt(busPort));
     }

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An agent as the command line describes it.
+ * The settings of an agent, as parsed from its flags.
  *
- * @param name stable name
- * @param membership how it joins
- * @param node the node beside it
- * @param zone failure domain, empty when unknown
- * @param ports where it serves
- * @param access who may read its metrics
- * @param hangs when an unanswered probe means what
- * @param drills which faults it makes on purpose
+ * @param name the agent's stable name
+ * @param membership how the agent joins the coordinators
+ * @param node the Redis node that the agent manages
+ * @param zone the failure domain; empty if unknown
+ * @param ports the ports that the agent listens on
+ * @param access the tokens and TLS settings of the metrics endpoint
+ * @param hangs the timeouts for unanswered probes
+ * @param drills which faults the agent may inject
  */
 public record AgentSettings(
         String name,
@@ -29,11 +29,11 @@ public record AgentSettings(
         Hangs hangs,
         DrillPermission drills) {
     /**
-     * Where it serves.
+     * The ports that an agent listens on.
      *
-     * @param http health and metrics; 0 for none
-     * @param endorsements questions of the shard's other agents; 0 for any free port
-     * @param imports keys that come in one by one; 0 for any free port
+     * @param http health and metrics; 0 to disable
+     * @param endorsements peer lease requests from the shard's other agents; 0 for any free port
+     * @param imports keys sent by {@code MIGRATE}; 0 for any free port
      */
     public record Ports(int http, int endorsements, int imports) {
         /** The defaults of the flags. */
@@ -41,10 +41,10 @@ public record AgentSettings(
     }
 
     /**
-     * When an unanswered probe means what.
+     * The timeouts for unanswered probes.
      *
-     * @param after silence after which the node is reported as not answering
-     * @param busyAfter silence after which it counts as hung, even if its process is at work
+     * @param after the time without a reply after which the node is reported as unresponsive
+     * @param busyAfter the time without a reply after which the node counts as hung, even if its process is busy
      */
     public record Hangs(Duration after, Duration busyAfter) {
         /** The defaults of the flags. */
@@ -52,13 +52,14 @@ public record AgentSettings(
     }
 
     /**
-     * The node.
+     * The Redis node of an agent.
      *
      * @param redis {@code host:port} or {@code unix:/path}
-     * @param announce {@code host:port} or {@code host:port@busport} that clients and nodes use, when it differs
-     * @param outside {@code host:port} that clients outside use, when it differs
-     * @param access how to log in
-     * @param tls how connections to all nodes are encrypted; absent when they are not
+     * @param announce the {@code host:port} or {@code host:port@busport} that clients and other nodes use, if it
+     *     differs
+     * @param outside the {@code host:port} that external clients use, if it differs
+     * @param access the Redis credentials
+     * @param tls the TLS files for connections to all nodes; empty without TLS
      */
     public record Node(
             String redis,

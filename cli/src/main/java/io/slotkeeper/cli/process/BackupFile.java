@@ -17,17 +17,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The answer of {@code GET /v1/backup}, kept in a file. Methods block. */
+/** Reads a coordinator backup: a file with the response of {@code GET /v1/backup}. Methods block. */
 public final class BackupFile {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private BackupFile() {}
 
     /**
-     * Makes the data directory of a coordinator from it.
+     * Creates a coordinator's data directory from a backup.
      *
-     * @return the version of the slot map that it begins with
-     * @throws CommandFailure if the file is no backup, or the directory is not empty
+     * @return the restored slot map version
+     * @throws CommandFailure if the file is not a backup, or the directory is not empty
      */
     public static long restore(Path file, CoordinatorSettings settings) {
         ClusterState state = read(file);
@@ -54,7 +54,8 @@ public final class BackupFile {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     file
-                            + " is no backup, or it was cut short: name a file that `slotkeeper coordinator backup` wrote.",
+                            + " is not a coordinator backup, or is truncated. Use a file written by `slotkeeper"
+                        + " coordinator backup`.",
                     e);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, file + " cannot be read (" + e + ").", e);

@@ -15,20 +15,20 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A coordinator as the command line describes it.
+ * The settings of a coordinator, as parsed from its flags.
  *
- * @param id stable name, for example {@code c1}
- * @param membership how it joins; its host is bound for everything
- * @param ports where it serves
- * @param peers Raft address of every coordinator by id, its own included
- * @param dataDir Raft log and snapshots
- * @param replacement when it stands in for one of this id whose data directory is lost
- * @param keepWayBack write nothing that the release before could not read
- * @param wanted the cluster to form
- * @param drills which faults it makes on purpose, or has its agents make
- * @param access how REST, the stream and the bridge are guarded
- * @param topology the port for clients of Redis Cluster and of Sentinel
- * @param notifications who is told of what happens
+ * @param id the stable name, for example {@code c1}
+ * @param membership how the coordinator joins the others; all ports bind to its host
+ * @param ports the ports that the coordinator listens on
+ * @param peers the Raft address of every coordinator by ID, including this one
+ * @param dataDir the directory for the Raft log and snapshots
+ * @param replacement when this coordinator replaces one with the same ID whose data directory is lost
+ * @param keepWayBack whether to write only records that the previous release can read
+ * @param wanted the cluster to form, and its policies
+ * @param drills which faults the coordinator and its agents may inject
+ * @param access the tokens and TLS settings of the REST API, the stream and the bridge
+ * @param topology the port for Redis Cluster and Sentinel clients
+ * @param notifications where history events are sent
  */
 public record CoordinatorSettings(
         String id,
@@ -49,27 +49,27 @@ public record CoordinatorSettings(
     }
 
     /**
-     * Where it serves.
+     * The ports that a coordinator listens on.
      *
-     * @param http REST, WebSocket, metrics
-     * @param raft consensus
-     * @param bridge TCP bridge of the event bus; 0 for none
-     * @param eventBus clustered Vert.x applications; 0 for any free port
+     * @param http REST, WebSocket and metrics
+     * @param raft Raft
+     * @param bridge the event bus TCP bridge; 0 to disable
+     * @param eventBus the event bus for clustered Vert.x applications; 0 for any free port
      */
     public record Ports(int http, int raft, int bridge, int eventBus) {}
 
     /**
-     * The cluster to form and how to guard it.
+     * The cluster to form, and its policies.
      *
      * @param shards 1 to 500
-     * @param replicas per shard, 0 to 5
-     * @param grouping which nodes become one shard
-     * @param adopt form none: one that runs is to be observed or adopted
-     * @param failoverMinInterval shortest time between two failovers of one shard
-     * @param silence what is done about primaries that are not heard
-     * @param loss what is done about shards whose nodes are all gone
-     * @param nodes what is done about nodes and slots that are not as the map says
-     * @param migration budgets for moving slots
+     * @param replicas replicas per shard, 0 to 5
+     * @param grouping how nodes are grouped into shards
+     * @param adopt whether to wait for a running cluster to be observed or adopted, instead of forming one
+     * @param failoverMinInterval the minimum time between two failovers of one shard
+     * @param silence the policy for unreachable primaries
+     * @param loss the policy for shards whose nodes are all down
+     * @param nodes the policies for nodes and slots that differ from the slot map
+     * @param migration the limits for slot migrations
      */
     public record Wanted(
             int shards,
@@ -83,10 +83,10 @@ public record CoordinatorSettings(
             MigrationOptions migration) {}
 
     /**
-     * What is done about nodes and slots that are not as the map says.
+     * The policies for nodes and slots that differ from the slot map.
      *
-     * @param foreignChange about slots that somebody moves by other means
-     * @param spares about nodes that are in no shard
+     * @param foreignChange the policy for changes made outside Slotkeeper
+     * @param spares the policy for nodes that belong to no shard
      */
     public record Differences(ForeignChangePolicy foreignChange, SparePolicy spares) {
         /** The defaults of the flags. */
@@ -94,10 +94,10 @@ public record CoordinatorSettings(
     }
 
     /**
-     * What is done about shards whose nodes are all gone.
+     * The policy for shards whose nodes are all down.
      *
-     * @param reassign whether their slots go to the other shards
-     * @param after how long they must have been gone
+     * @param reassign whether their slots are reassigned to the other shards
+     * @param after how long the nodes must be down first
      */
     public record Loss(boolean reassign, Duration after) {
         /** The defaults of the flags. */
@@ -105,14 +105,14 @@ public record CoordinatorSettings(
     }
 
     /**
-     * What is done about primaries that are not heard.
+     * The policy for unreachable primaries.
      *
-     * @param lease how long a primary may accept writes that nobody renews the right of
-     * @param promotePartitioned whether one is replaced that a replica's agent still reaches
-     * @param writeSafety what stops a primary that is cut off
+     * @param lease how long a primary may accept writes without a lease renewal
+     * @param promotePartitioned whether to fail over a primary that a replica's agent can still reach
+     * @param writeSafety what fences an isolated primary
      */
     public record Silence(Duration lease, boolean promotePartitioned, WriteSafety writeSafety) {
-        /** The defaults of the flags, but for the write safety. */
+        /** Returns the flags' defaults, with the given write safety. */
         public static Silence usual(WriteSafety writeSafety) {
             return new Silence(Duration.ofSeconds(1), false, writeSafety);
         }

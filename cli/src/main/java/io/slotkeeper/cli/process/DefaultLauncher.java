@@ -15,18 +15,21 @@ import java.util.concurrent.CompletableFuture;
 
 /** Starts the real coordinator and agents. */
 public final class DefaultLauncher implements ProcessLauncher {
-    /** A property of the JVM. With 0 a coordinator starts with half the processor time, and its first failovers take longer. */
+    /**
+     * The system property for the number of JIT warm-up rounds. With 0, a coordinator needs half the CPU time to start,
+     * but its first failovers are slower.
+     */
     private static final String WARM_UP_ROUNDS = "slotkeeper.warm-up-rounds";
 
     @Override
     public Starting startCoordinator(CoordinatorSettings settings) {
         try {
             Coordinator.Start start = Coordinator.starting(options(settings));
-            CompletableFuture<RunningPart> part = start.future()
+            CompletableFuture<RunningPart> server = start.future()
                     .map(DefaultLauncher::part)
                     .toCompletionStage()
                     .toCompletableFuture();
-            return new Starting(part, start.giveUp());
+            return new Starting(server, start.giveUp());
         } catch (IllegalArgumentException e) {
             return refused(e);
         }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a process joins the others.
+ * The settings with which a process joins the Hazelcast cluster.
  *
- * @param host address to bind to and to be reached at
- * @param clusterPort membership port, 1 to 65535
- * @param seeds {@code host:port} of members to look for; never empty
- * @param certificates by which members know each other; absent: whoever reaches a port is believed
+ * @param host the address to bind to and to advertise
+ * @param clusterPort the membership port, 1 to 65535
+ * @param seeds the {@code host:port} of members to contact; never empty
+ * @param certificates the files for mutual TLS; if empty, any process that reaches a port is trusted
  */
 public record JoinSettings(String host, int clusterPort, List<String> seeds, Optional<ClusterFiles> certificates) {
     /** Copies the list. */
@@ -21,9 +21,9 @@ public record JoinSettings(String host, int clusterPort, List<String> seeds, Opt
     }
 
     /**
-     * Reads the certificates; blocks.
+     * Reads the certificates. Blocks.
      *
-     * @throws IllegalArgumentException with the reason when they cannot be used in that role
+     * @throws IllegalArgumentException if they are not valid for the role
      */
     Optional<ClusterIdentity> identity(ClusterRole role) {
         return certificates.map(files -> ClusterIdentity.read(files, role));

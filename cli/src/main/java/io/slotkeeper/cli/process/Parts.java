@@ -9,15 +9,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for parts and turns their failures into messages. */
+/** Waits for servers to start or stop, and converts their failures into messages. */
 public final class Parts {
     private Parts() {}
 
     /**
-     * The started part.
+     * Waits for a server to start, and returns it.
      *
-     * @param what for the message, for example {@code coordinator c1}
-     * @throws CommandFailure if it failed or took too long
+     * @param what the server's name in messages, for example {@code coordinator c1}
+     * @throws CommandFailure if the start failed or timed out
      */
     public static <T> T await(CompletableFuture<T> start, String what, Duration timeout) {
         try {
@@ -27,7 +27,7 @@ public final class Parts {
         } catch (TimeoutException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    what + " did not start within " + timeout.toSeconds() + " s. The log says what it was waiting for.",
+                    what + " did not start within " + timeout.toSeconds() + " s. The log shows what it was waiting for.",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -35,7 +35,10 @@ public final class Parts {
         }
     }
 
-    /** Stops a part; a part that fails or takes too long is named in the result, because the others must stop as well. */
+    /**
+     * Stops a server. A failure or timeout is returned as a message instead of thrown, because the caller must still
+     * stop the other servers.
+     */
     public static Optional<String> stop(RunningPart part, String what, Duration timeout) {
         try {
             part.stop().get(timeout.toMillis(), TimeUnit.MILLISECONDS);

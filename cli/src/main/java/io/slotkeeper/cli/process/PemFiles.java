@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Refuses certificates and keys that cannot be meant, before anything is started. */
+/** Rejects obviously invalid certificate and key files before anything starts. */
 public final class PemFiles {
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
     private static final String KEY = " PRIVATE KEY-----";
@@ -18,31 +18,31 @@ public final class PemFiles {
     /**
      * Checks a certificate and its key.
      *
-     * @param certificate may be null when there is no key either
-     * @throws CommandFailure if one is missing, unreadable or of another kind
+     * @param certificate may be null if the key is null too
+     * @throws CommandFailure if a file is missing, unreadable or of the wrong type
      */
     public static void checkPair(String certificateFlag, Path certificate, String keyFlag, Path key) {
         require(
                 (certificate == null) == (key == null),
-                certificateFlag + " and " + keyFlag + " belong together: give both or none of them.");
+                certificateFlag + " and " + keyFlag + " must be used together. Set both or neither.");
         if (certificate != null) {
             checkCertificate(certificateFlag, certificate);
             String text = read(keyFlag, key);
             require(
                     text.contains("-----BEGIN ") && text.contains(KEY) && !text.contains(ENCRYPTED),
-                    keyFlag + " " + key + " must hold a private key in PEM format, without a password.");
+                    keyFlag + " " + key + " must contain an unencrypted private key in PEM format.");
         }
     }
 
     /**
-     * Checks a file with certificates.
+     * Checks a certificate file.
      *
-     * @throws CommandFailure if it is unreadable or of another kind
+     * @throws CommandFailure if the file is unreadable or of the wrong type
      */
     static void checkCertificate(String flag, Path file) {
         require(
                 read(flag, file).contains(CERTIFICATE),
-                flag + " " + file + " must hold a certificate in PEM format (" + CERTIFICATE + ").");
+                flag + " " + file + " must contain a certificate in PEM format (" + CERTIFICATE + ").");
     }
 
     private static String read(String flag, Path file) {
@@ -52,12 +52,12 @@ public final class PemFiles {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     flag + " " + file + " cannot be read (" + e.getClass().getSimpleName()
-                            + "). It must name a file that this user may read.",
+                            + "). Check that the file exists and that this user can read it.",
                     e);
         }
     }
 
-    /** Throws when a rule is broken. */
+    /** Throws a usage error with the given message if the condition is false. */
     static void require(boolean met, String rule) {
         if (!met) {
             throw new CommandFailure(ExitCode.USAGE, rule);

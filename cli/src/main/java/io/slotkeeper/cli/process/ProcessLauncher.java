@@ -3,19 +3,21 @@ package io.slotkeeper.cli.process;
 import java.util.List;
 
 /**
- * Starts the parts of Slotkeeper in this process. The only place where the command line meets the modules; may be called
- * from any thread and does not block.
+ * Starts coordinators and agents in this process. This is the only link between the command line and the server
+ * modules. Methods are thread-safe and do not block.
  */
 public interface ProcessLauncher {
-    /** Is up when the coordinator serves. */
+    /** Starts a coordinator. The start completes when the coordinator serves requests. */
     Starting startCoordinator(CoordinatorSettings settings);
 
-    /** Is up when the agent guards its node; it finds the coordinators by itself, for as long as that takes. */
+    /**
+     * Starts an agent. The start completes when the agent guards its node; the agent then keeps looking for the
+     * coordinators until it finds them.
+     */
     Starting startAgent(AgentSettings settings);
 
     /**
-     * Starts the agents of a quickstart, one for each of the settings; they may share a member of the cluster. Fails as a
-     * whole.
+     * Starts the agents of a quickstart, which may share one Hazelcast member. If one agent fails to start, all fail.
      */
     Starting startAgents(List<AgentSettings> settings);
 }

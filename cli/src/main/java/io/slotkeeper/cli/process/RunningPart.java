@@ -4,15 +4,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** A coordinator or agent that runs inside this process. */
 public interface RunningPart {
-    /** Leaves the cluster and frees everything; completes when that is done. May be called once, from any thread. */
+    /** Leaves the cluster and releases all resources. Call it at most once, from any thread. */
     CompletableFuture<Void> stop();
 
-    /** Completes, with a sentence for the user, when the part cannot go on by itself. */
+    /** Completes with a message for the user if the server fails and cannot continue. */
     default CompletableFuture<String> ended() {
         return new CompletableFuture<>();
     }
 
-    /** Completes, with a sentence for the user, when the part is not needed any more; that is no failure. */
+    /** Completes with a message for the user if the server is no longer needed. This is not a failure. */
     default CompletableFuture<String> dismissed() {
         return new CompletableFuture<>();
     }

@@ -5,7 +5,7 @@ import io.slotkeeper.commandline.ExitCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Goes as far as the parts do before they touch anything: settings that fit each other, and files that can be read. */
+/** A launcher that validates the settings and reads the files they name, but starts nothing. */
 public final class SettingsCheck implements ProcessLauncher {
     @Override
     public Starting startCoordinator(CoordinatorSettings settings) {

@@ -5,25 +5,26 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A part that is on its way up.
+ * A server that is starting.
  *
- * @param part completes when it is up; fails, with a text for the user and nothing left running, when it cannot come up
- * @param giveUp ends its waiting for others, so that {@code part} completes or fails soon; may be called from any thread,
- *     also later
+ * @param part completes when the server is up. If the start fails, it fails with a message for the user, and nothing is
+ *     left running
+ * @param giveUp stops the server from waiting for other processes, so that the start soon completes or fails. May be
+ *     called from any thread, at any time
  */
 public record Starting(CompletableFuture<RunningPart> part, Runnable giveUp) {
-    /** One that waits for nobody. */
+    /** Returns a start that does not wait for other processes. */
     public static Starting of(CompletableFuture<RunningPart> part) {
         return new Starting(part, () -> {});
     }
 
     /**
-     * Stops the part, also while it is still coming up: then it is brought up first, because only what is up can be
-     * stopped in order. Blocks.
+     * Stops the server, and blocks until it has stopped. A server that is still starting finishes its start first,
+     * because only a running server can shut down cleanly.
      *
-     * @param what for the message, for example {@code coordinator c1}
-     * @param timeout for coming up, and again for stopping
-     * @return what went wrong, for the user; the others must be stopped as well
+     * @param what the server's name in messages, for example {@code coordinator c1}
+     * @param timeout the timeout for the start, and again for the stop
+     * @return an error message, if any. It is not thrown, because the caller must still stop the other servers
      */
     public Optional<String> stop(String what, Duration timeout) {
         giveUp.run();

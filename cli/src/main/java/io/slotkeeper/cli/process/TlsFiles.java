@@ -6,25 +6,26 @@ import io.slotkeeper.commandline.CommandFailure;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Refuses files for TLS that cannot be meant, before anything is started. */
+/** Rejects obviously invalid Redis TLS files before anything starts. */
 public final class TlsFiles {
     private TlsFiles() {}
 
     /**
-     * What the flags say together; empty without {@code --redis-tls}.
+     * Validates the Redis TLS flags and returns their settings; empty without {@code --redis-tls}.
      *
-     * @param authority may be null, as all files
-     * @throws CommandFailure if a file is missing, unreadable, of another kind or useless
+     * @param authority the CA file; like the other files, it may be null
+     * @throws CommandFailure if a file is missing, unreadable, of the wrong type, or given without {@code --redis-tls}
      */
     public static Optional<RedisTls> check(boolean tls, Path authority, Path certificate, Path key) {
         if (!tls) {
             PemFiles.require(
                     authority == null && certificate == null && key == null,
-                    "--redis-ca-file, --redis-cert-file and --redis-key-file need --redis-tls. Add it, or leave them out.");
+                    "--redis-ca-file, --redis-cert-file and --redis-key-file need --redis-tls. Add that"
+                        + " flag, or remove them.");
             return Optional.empty();
         }
         PemFiles.require(
-                authority != null, "--redis-tls needs --redis-ca-file: the authority of the nodes' certificates.");
+                authority != null, "--redis-tls needs --redis-ca-file, the CA that issued the nodes' certificates.");
         PemFiles.checkCertificate("--redis-ca-file", authority);
         PemFiles.checkPair("--redis-cert-file", certificate, "--redis-key-file", key);
         if (certificate == null) {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The failure domain from a file that somebody else writes, perhaps a moment after this process has started. */
+/** Reads the zone from a file that another process writes, possibly shortly after this process has started. */
 public final class ZoneFile {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneFile.class);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -27,10 +27,10 @@ public final class ZoneFile {
     }
 
     /**
-     * Starts a part once the file has a line, on a thread of its own.
+     * Waits on a separate thread until the file is not empty, then starts the server.
      *
-     * @param patience after this time, or when the part is stopped meanwhile, it starts without a failure domain
-     * @param start with the failure domain, empty when there is none
+     * @param patience the timeout. After it, or if the server is stopped earlier, the server starts without a zone
+     * @param start starts the server with the zone, which is empty if unknown
      */
     public static Starting waitFor(Path file, Duration patience, Function<String, Starting> start) {
         ZoneFile waiting = new ZoneFile(file, patience);
@@ -68,7 +68,7 @@ public final class ZoneFile {
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        LOG.warn("{} has no line, so the failure domain of this node is not known.", file);
+        LOG.warn("Zone file {} is missing or empty, so this node starts without a zone.", file);
         return "";
     }
 }

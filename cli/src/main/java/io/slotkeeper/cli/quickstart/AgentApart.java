@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the first of a rehearsal's agents in a JVM of its own, which notes the classes that an agent loads, and no others: half of what the
- * coordinators need besides. The rest is left to another launcher.
+ * Runs the first agent of a CDS training run in its own JVM, so that the class list contains only the classes of an
+ * agent. These are about half of what the coordinators also load. All other servers are started by the delegate.
  */
 final class AgentApart implements ProcessLauncher {
     private static final long END_SECONDS = 30;
@@ -30,10 +30,10 @@ final class AgentApart implements ProcessLauncher {
     private Process process;
 
     /**
-     * Starts nothing.
+     * Creates the launcher without starting anything.
      *
-     * @param archive where the classes are noted
-     * @param clusterPort the agent's, which shares no member with others
+     * @param archive the CDS archive to write
+     * @param clusterPort the membership port of the separate agent, which has its own Hazelcast member
      */
     AgentApart(ProcessLauncher others, Path archive, int clusterPort) {
         this.others = others;
@@ -60,7 +60,7 @@ final class AgentApart implements ProcessLauncher {
 
     private RunningPart both(RunningPart together) {
         return () -> {
-            // What it would load in order to stop need not stay in its memory.
+            // Kill the agent, so that its shutdown classes stay out of the archive and out of every agent's memory.
             process.destroyForcibly();
             return together.stop();
         };
@@ -81,19 +81,19 @@ final class AgentApart implements ProcessLauncher {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD));
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The agent's own JVM cannot be started: " + e.getMessage(), e);
+            throw new CommandFailure(ExitCode.FAILED, "Cannot start the agent's JVM: " + e.getMessage(), e);
         }
     }
 
-    /** Waits until the agent has ended, as it does with the cluster, and begins to archive its classes. */
+    /** Waits until the agent has exited, which happens when the cluster stops, and starts writing its CDS archive. */
     ClassArchive archive() {
         try {
             if (process == null || !process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-                throw new CommandFailure(ExitCode.FAILED, "The agent did not end in time.");
+                throw new CommandFailure(ExitCode.FAILED, "The agent's JVM did not exit in time.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while the agent ended.", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for the agent's JVM to exit.", e);
         }
         return ClassArchive.begin(archive, ClassList.take(list()), classPath);
     }

@@ -8,12 +8,12 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.StopSignal;
 
 /**
- * Prints every change of the slot map as lines, where there is no terminal to draw on.
+ * Prints every slot map change as plain lines, for output that is not a terminal.
  *
- * @param tellCauses tells what has happened and was not told yet, so that it stands before the change that it has caused
+ * @param tellCauses prints pending process exits, so that each appears before the change that it caused
  */
 record ChangeLines(CoordinatorClient client, Narrator narrator, Runnable tellCauses) {
-    /** Prints what came after a version. Blocks until the signal comes. */
+    /** Prints the changes after a version. Blocks until the stop signal arrives. */
     void follow(long since, StopSignal signal) {
         Thread reader = new Thread(() -> read(since, signal), "quickstart-changes");
         reader.setDaemon(true);
@@ -26,7 +26,7 @@ record ChangeLines(CoordinatorClient client, Narrator narrator, Runnable tellCau
             new FollowedSlots(client, since, notice -> tellUnlessStopped(signal, notice))
                     .follow((frame, text) -> print(frame), signal::isStopped);
         } catch (CommandFailure e) {
-            tellUnlessStopped(signal, "changes are not shown any more: " + e.getMessage());
+            tellUnlessStopped(signal, "stopped showing slot map changes: " + e.getMessage());
         }
     }
 

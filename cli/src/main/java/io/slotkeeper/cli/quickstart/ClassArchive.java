@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A class-data archive that a JVM of its own writes, of the classes that another one has listed. Unlike one that a JVM writes as it
- * exits, it holds the classes of the JDK and of old libraries too, and needs no archive of the JDK.
+ * Writes a CDS archive from a class list, using a separate JVM. Unlike a dynamic archive, which a JVM writes on exit,
+ * this archive also contains the classes of the JDK and of old libraries, and does not depend on the JDK's own archive.
  */
 final class ClassArchive {
     private static final long WRITING_SECONDS = 120;
@@ -42,9 +42,9 @@ final class ClassArchive {
     }
 
     /**
-     * Begins to write it; classes that are not on the class path are passed over.
+     * Starts writing the archive. Classes that are not on the class path are skipped.
      *
-     * @param classPath of those who will use the archive
+     * @param classPath the class path of the JVMs that will use the archive
      */
     static ClassArchive begin(Path file, ClassList classes, String classPath) {
         try {
@@ -66,18 +66,18 @@ final class ClassArchive {
         return file.resolveSibling(file.getFileName() + ending);
     }
 
-    /** Waits until it is written, and puts it in the place of the one before. */
+    /** Waits until the archive is written, then replaces the previous archive with it. */
     void await() {
         try {
             if (!writer.waitFor(WRITING_SECONDS, TimeUnit.SECONDS)) {
                 writer.destroyForcibly();
                 throw failure(
                         file,
-                        "java -Xshare:dump has not ended within " + WRITING_SECONDS + " s; is the machine busy?",
+                        "java -Xshare:dump did not finish within " + WRITING_SECONDS + " s; the machine may be overloaded",
                         null);
             }
             if (writer.exitValue() != 0) {
-                throw failure(file, "java -Xshare:dump has failed; is there room for 100 MB?", null);
+                throw failure(file, "java -Xshare:dump failed; check that 100 MB of disk space are free", null);
             }
             flush();
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
@@ -86,13 +86,14 @@ final class ClassArchive {
             throw failure(file, e.toString(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while classes were noted in " + file + ".", e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while writing the CDS archive " + file + ".", e);
         }
     }
 
     /**
-     * Left to itself the system writes it half a minute later, and a commit of the cluster that has started by then waits behind it. And a JVM does not
-     * check what it maps, so a power loss must leave no half archive under the final name.
+     * Syncs the archive to disk. Otherwise the kernel would write it about 30 s later, and delay the Raft commits of a
+     * cluster that has started by then. Also, a JVM does not validate the archive that it maps, so a power loss must
+     * not leave a partial archive under the final name.
      */
     private void flush() throws IOException {
         try (FileChannel written = FileChannel.open(unfinished)) {
@@ -101,6 +102,6 @@ final class ClassArchive {
     }
 
     private static CommandFailure failure(Path file, String why, Exception cause) {
-        return new CommandFailure(ExitCode.FAILED, "The classes are not noted in " + file + ": " + why, cause);
+        return new CommandFailure(ExitCode.FAILED, "Cannot write the CDS archive " + file + ": " + why, cause);
     }
 }

@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The classes that a JVM has loaded, as it writes them down for an archive.
+ * The classes that a JVM has loaded, in the format of {@code -XX:DumpLoadedClassList}.
  *
- * @param lines each names a class, or a lambda of one
+ * @param lines one line per class or lambda
  */
 record ClassList(List<String> lines) {
     private static final String OPTION = "-XX:DumpLoadedClassList=";
 
     /**
-     * What only the other parts of a rehearsal load: agents, and the command with its clients, which prepare for TLS, bind JSON to objects and
-     * write YAML; a coordinator reads that once at most. What the stream needs
-     * is loaded when it has a subscriber.
+     * The classes of a CDS training run that a coordinator does not need. They belong to the agents, and to the command
+     * and its clients, which set up TLS, bind JSON to objects and write YAML. A coordinator reads YAML at most once,
+     * and loads the stream's classes only when the stream has a subscriber.
      */
     private static final Pattern OF_NO_COORDINATOR =
             Pattern.compile("(@lambda-proxy )?io/slotkeeper/cli/AllCommands.*|(@lambda-proxy )?("
@@ -36,10 +36,15 @@ record ClassList(List<String> lines) {
                     + "|javax/(crypto|net/ssl)|com/sun/crypto|java/security/(interfaces|spec)"
                     + "|sun/security/(ec|jgss|pkcs1[12]|rsa|smartcardio|ssl|util/math|validator|x509))/.*");
 
-    /** A method reference, which a class may have in several places; the factories of Hazelcast have each once. */
+    /**
+     * A method reference, which may occur several times in one class. Hazelcast's serializer hooks use each only once.
+     */
     private static final Pattern MAY_REPEAT = Pattern.compile("@lambda-proxy (?!\\S+SerializerHook |.* lambda\\$).*");
 
-    /** The start of a command line: a JVM like this one, which lists its classes in that file. */
+    /**
+     * Returns the start of a command line for a JVM with this JVM's options, which lists its loaded classes in the
+     * file.
+     */
     static List<String> listingJvm(Path file) {
         return Stream.concat(
                         Stream.of(ClassArchive.java(), OPTION + file),
@@ -51,14 +56,14 @@ record ClassList(List<String> lines) {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream();
     }
 
-    /** Those of this JVM until now; can be asked once. */
+    /** Returns the classes that this JVM has loaded so far. Call it only once, because it deletes the list file. */
     static ClassList takeOwn() {
         return take(options()
                 .filter(option -> option.startsWith(OPTION))
                 .map(option -> Path.of(option.substring(OPTION.length())))
                 .reduce((earlier, later) -> later)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED, "This JVM lists no classes: start it with " + OPTION + "FILE.")));
+                        ExitCode.FAILED, "This JVM does not record its loaded classes. Start it with " + OPTION + "FILE.")));
     }
 
     /** Reads a list, and deletes its file. */
@@ -68,11 +73,14 @@ record ClassList(List<String> lines) {
             Files.delete(file);
             return list.withoutDuplicates();
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "The list of classes cannot be read: " + e, e);
+            throw new CommandFailure(ExitCode.FAILED, "Cannot read the class list: " + e, e);
         }
     }
 
-    /** Threads that come to a lambda at the same time each list it, and the archive would get a class for each line. */
+    /**
+     * Removes duplicate lines. Threads that reach a lambda at the same time each list it, and the archive would get one
+     * class per line.
+     */
     ClassList withoutDuplicates() {
         Set<String> seen = new HashSet<>();
         return new ClassList(lines.stream()
@@ -80,7 +88,7 @@ record ClassList(List<String> lines) {
                 .toList());
     }
 
-    /** Those of a rehearsal that its coordinators may have loaded. */
+    /** Returns the classes of a CDS training run that a coordinator may load. */
     ClassList ofCoordinators() {
         return new ClassList(lines.stream()
                 .filter(OF_NO_COORDINATOR.asMatchPredicate().negate())

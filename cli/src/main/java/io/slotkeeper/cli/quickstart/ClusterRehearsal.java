@@ -21,8 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * What is done to the two shards of a rehearsal. It shares the machine with a build or an installation, so leaders change, agents are late and
- * requests are refused: each step is repeated until its result shows.
+ * The workload of a CDS training run, on two shards. The run shares the machine with a build or an installation, so
+ * leaders may change, agents may be late and requests may be refused. Each step is therefore retried until its result
+ * is visible.
  */
 final class ClusterRehearsal {
     private static final int MOVED_SLOTS = 64;
@@ -37,12 +38,12 @@ final class ClusterRehearsal {
 
     void play() {
         moveKeys();
-        // There and back, so that each agent of the shard promotes and demotes its node.
+        // Switch over and back, so that each agent of the shard both promotes and demotes its node.
         switchOver();
         switchOver();
-        await("The cluster did not settle", () -> Health.complaint(get("/v1/status"))
+        await("The cluster did not become healthy", () -> Health.complaint(get("/v1/status"))
                 .isEmpty());
-        // One beside the agent that may be apart, one beside an agent of this JVM.
+        // Crash one node of the agent that may run in its own JVM, and one node of an agent in this JVM.
         crash(0);
         crash(1);
         readOneChange();
@@ -69,12 +70,12 @@ final class ClusterRehearsal {
         });
     }
 
-    /** Gives the first shard another primary. */
+    /** Switches the first shard over to its replica. */
     void switchOver() {
         JsonNode before = shard(0);
-        // Named, so that a request too many does not switch back.
+        // Name the target, so that a repeated request does not switch back.
         String heir = Json.write(Map.of("to", before.at("/replicas/0/id").asText()));
-        await("The primary did not hand over", () -> {
+        await("The switchover did not complete", () -> {
             if (isReplaced(0, before.path("primary"))) {
                 return true;
             }
@@ -90,7 +91,7 @@ final class ClusterRehearsal {
             ProcessHandle.of(Long.parseLong(info.replaceFirst("(?s).*\\bprocess_id:([0-9]+).*", "$1")))
                     .ifPresent(ProcessHandle::destroyForcibly);
         }
-        await("The primary was not replaced", () -> isReplaced(shard, primary));
+        await("The failover did not complete", () -> isReplaced(shard, primary));
     }
 
     private void readOneChange() {

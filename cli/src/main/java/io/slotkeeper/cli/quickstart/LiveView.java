@@ -23,14 +23,14 @@ import org.jline.utils.InfoCmp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shards, nodes and the last events, drawn over themselves below what was printed before. Used by one thread. */
+/** Shows the shards, nodes and latest events, and redraws them in place below the earlier output. Not thread-safe. */
 final class LiveView {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
     private static final long REFRESH_MILLIS = 500;
     private static final int HISTORY = 8;
-    /** Wide enough that every entry is one line, of which the screen shows the beginning. */
+    /** Wide enough to keep every event on one line. The screen shows the beginning of that line. */
     private static final int HISTORY_WIDTH = 1000;
-    /** Two empty lines between the parts and the line of the cursor. */
+    /** Two empty lines between the sections, plus the cursor's line. */
     private static final int SEPARATORS = 3;
 
     private final CoordinatorClient client;
@@ -45,7 +45,7 @@ final class LiveView {
         this.display = new Display(screen, false);
     }
 
-    /** Draws until the signal comes; false, at once, when there is no terminal to draw on. */
+    /** Redraws the view until the stop signal arrives. Returns false immediately if the output is not a terminal. */
     static boolean open(CoordinatorClient client, Narrator narrator, StopSignal signal) {
         try (org.jline.terminal.Terminal screen = TerminalBuilder.builder()
                 .system(true)
@@ -60,7 +60,7 @@ final class LiveView {
             new LiveView(client, narrator, screen).drawUntil(signal);
             return true;
         } catch (IOException e) {
-            LOG.warn("no live view on this terminal", e);
+            LOG.warn("Cannot show the live view on this terminal", e);
             return false;
         } finally {
             narrator.live(false);
@@ -84,14 +84,14 @@ final class LiveView {
         display.update(List.of(), 0);
     }
 
-    /** The terminal has moved what it showed: nothing of it can be reused. */
+    /** Clears the view after a resize, because the terminal has moved the old content. */
     private void startAgain() {
         display.reset();
         screen.puts(InfoCmp.Capability.carriage_return);
         screen.puts(InfoCmp.Capability.clr_eos);
     }
 
-    /** What does not fit is cut off, below and at the right. */
+    /** Cuts off the lines and columns that do not fit the screen. */
     private static List<AttributedString> fit(List<String> lines, Size size) {
         return lines.stream()
                 .limit(Math.max(1, size.getRows() - 1L))
@@ -99,7 +99,7 @@ final class LiveView {
                 .toList();
     }
 
-    /** The cluster as it is now, then as much of what happened as there is room for, the newest last. */
+    /** Returns the current cluster state, followed by as many events as fit, newest last. */
     private List<String> lines(Size size) {
         List<String> lines = new ArrayList<>(List.of(""));
         List<String> history = new ArrayList<>();
@@ -112,7 +112,7 @@ final class LiveView {
         }
         List<String> told = narrator.recent();
         int room = size.getRows() - lines.size() - told.size() - SEPARATORS;
-        // The heading and one entry are the least that says something.
+        // The history needs room for at least the heading and one event.
         if (history.size() > 1 && room > 1) {
             lines.add("");
             lines.add(history.get(0));
@@ -142,7 +142,7 @@ final class LiveView {
         try {
             signal.received().get(REFRESH_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // The normal case: nobody stopped it, so it is time to draw again.
+            // The normal case: no stop signal arrived, so it is time to redraw.
             LOG.trace("refresh", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells what the quickstart does: as lines, or into the live view while one is open. Thread-safe. */
+/** Prints the quickstart's messages, or buffers them for the live view while that is open. Thread-safe. */
 final class Narrator {
     private static final Logger LOG = LoggerFactory.getLogger(Narrator.class);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
@@ -29,13 +29,13 @@ final class Narrator {
         return terminal;
     }
 
-    /** A line with the time; kept for the live view when that is open. */
+    /** Logs a message, and prints it with a timestamp. */
     synchronized void tell(String text) {
         LOG.info("{}", text);
         line(terminal.paint(Style.FAINT, TIME.format(LocalTime.now(ZoneId.systemDefault()))) + "  " + text);
     }
 
-    /** A line as it is. */
+    /** Prints a line unchanged, or buffers it while the live view is open. */
     synchronized void line(String text) {
         if (live) {
             recent.addLast(text);
@@ -47,12 +47,12 @@ final class Narrator {
         }
     }
 
-    /** From now on lines are kept instead of printed, or printed again. */
+    /** Switches between buffering lines for the live view and printing them. */
     synchronized void live(boolean open) {
         live = open;
     }
 
-    /** The last few lines told while live. */
+    /** Returns the last few buffered lines. */
     synchronized List<String> recent() {
         return List.copyOf(recent);
     }

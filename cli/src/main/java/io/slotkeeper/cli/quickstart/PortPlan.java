@@ -19,7 +19,7 @@ final class PortPlan {
 
     private final List<Use> uses = new ArrayList<>();
 
-    /** A port, what it is for and the flag that moves it. */
+    /** A port, its purpose, and the flag that changes it. */
     private record Use(int port, String purpose, String flag) {}
 
     private PortPlan() {}
@@ -30,15 +30,15 @@ final class PortPlan {
             plan.add(member.port(), "Redis node " + member.agent(), "--redis-port");
             plan.add(
                     member.port() + BUS_OFFSET,
-                    "the cluster bus of Redis node " + member.agent() + ", its port + " + BUS_OFFSET,
+                    "the cluster bus of Redis node " + member.agent() + " (its port + " + BUS_OFFSET + ")",
                     "--redis-port");
         });
         for (int i = 0; i < settings.coordinators(); i++) {
             String id = "coordinator c" + (i + 1);
             var ports = settings.ports().of(i);
-            plan.add(ports.http(), "the REST interface of " + id, "--http-port");
-            plan.add(settings.ports().clusterOf(i), "the membership of " + id, "--cluster-port");
-            plan.add(ports.raft(), "the consensus of " + id, "--raft-port");
+            plan.add(ports.http(), "the REST API of " + id, "--http-port");
+            plan.add(settings.ports().clusterOf(i), "the membership port of " + id, "--cluster-port");
+            plan.add(ports.raft(), "the Raft port of " + id, "--raft-port");
             if (ports.bridge() != 0) {
                 plan.add(ports.bridge(), "the event-bus bridge of " + id, "--bridge-port");
             }
@@ -47,14 +47,14 @@ final class PortPlan {
                 plan.add(topology.port(), "the topology port of " + id, "--topology-port");
             }
         }
-        plan.add(settings.ports().agents(), "the membership of the agents, the cluster port + 10", "--cluster-port");
+        plan.add(settings.ports().agents(), "the membership port of the agents (the cluster port + 10)", "--cluster-port");
         return plan;
     }
 
     /**
-     * Tries every port.
+     * Checks that every port is available.
      *
-     * @throws CommandFailure naming the first that does not exist, is needed twice or is taken
+     * @throws CommandFailure naming the first port that is out of range, needed twice or in use
      */
     void check() {
         Map<Integer, Use> seen = new LinkedHashMap<>();
@@ -62,8 +62,7 @@ final class PortPlan {
             if (use.port() > HIGHEST) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "Port " + use.port() + " does not exist, but " + use.purpose() + " would need it: ports end at "
-                                + HIGHEST + ". Choose a lower " + use.flag() + ".");
+                        "Port " + use.port() + " is needed for " + use.purpose() + ", but the highest port is " + HIGHEST + ". Choose a lower " + use.flag() + ".");
             }
             Use other = seen.put(use.port(), use);
             if (other != null) {
@@ -88,12 +87,11 @@ final class PortPlan {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), use.port()));
         } catch (IOException e) {
             String cause = String.valueOf(e.getMessage()).contains("ermission")
-                    ? " may not be opened by this user"
+                    ? " cannot be opened by this user"
                     : " is taken";
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Port " + use.port() + " on " + QuickstartSettings.HOST + cause + ", but " + use.purpose()
-                            + " needs it. Stop what listens there, or choose another " + use.flag() + ".",
+                    "Port " + use.port() + " on " + QuickstartSettings.HOST + cause + ", but it is needed for " + use.purpose() + ". Stop the process that listens there, or choose another " + use.flag() + ".",
                     e);
         }
     }

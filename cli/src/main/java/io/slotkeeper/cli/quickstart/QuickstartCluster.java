@@ -33,9 +33,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 
 /**
- * A whole cluster inside one process and its children. {@link #start()} does, in this order: binary, ports, data
- * directory (nothing runs yet), Redis processes, coordinators and agents side by side, wait until every shard takes writes.
- * {@link #close()} undoes it backwards, also after half a start. Used by one thread, except {@link #close()}.
+ * A whole cluster in one process and its Redis child processes.
+ *
+ * <p>{@link #start()} first finds the Redis binary, checks the ports and opens the data directory. It then starts the
+ * Redis processes, starts the coordinators and agents in parallel, and waits until every shard accepts writes.
+ * {@link #close()} stops everything in reverse order, even after a partial start. Only {@link #close()} is thread-safe.
  */
 public final class QuickstartCluster implements AutoCloseable {
     private static final int CERTIFICATE_DAYS = 397;
@@ -50,7 +52,7 @@ public final class QuickstartCluster implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    // In the order of their start, with their names.
+    // The servers and their names, in start order.
     private final List<Map.Entry<String, Starting>> parts = new ArrayList<>();
     private QuickstartDirectory directory;
     private RedisNodes nodes;
@@ -63,7 +65,7 @@ public final class QuickstartCluster implements AutoCloseable {
         this.narrator = narrator;
     }
 
-    /** Where clients of its REST interface connect. */
+    /** Returns a client for the coordinators' REST API. */
     CoordinatorClient client() {
         return new CoordinatorClient(IntStream.range(0, settings.coordinators())
                 .mapToObj(i -> URI.create("http://" + QuickstartSettings.HOST + ":"
@@ -72,14 +74,14 @@ public final class QuickstartCluster implements AutoCloseable {
     }
 
     /**
-     * Starts everything and waits until it is writable.
+     * Starts everything and waits until the cluster is writable.
      *
-     * @return the version of the slot map then
-     * @throws io.slotkeeper.commandline.CommandFailure if something is in the way; close afterwards
+     * @return the slot map version at that time
+     * @throws io.slotkeeper.commandline.CommandFailure if the start fails; the caller must still close the cluster
      */
     long start() {
         prepare();
-        // First: a node takes no write in its first two seconds.
+        // Start the nodes first, because a cluster node rejects writes during its first two seconds.
         nodes.start();
         long nodesStartedNanos = System.nanoTime();
         startCoordinators();
@@ -93,12 +95,15 @@ public final class QuickstartCluster implements AutoCloseable {
         }
     }
 
-    /** Tells of nodes that have ended, now and not with the next look. Only after the start; from any thread. */
+    /**
+     * Reports exited Redis processes immediately, instead of at the next poll. May be called from any thread after the
+     * start.
+     */
     void noticeEnds() {
         nodes.noticeEnds();
     }
 
-    /** Stops everything; leaves no process, and no file but the data directory the user named. */
+    /** Stops all processes. Leaves no files except a data directory that the user specified. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -106,7 +111,7 @@ public final class QuickstartCluster implements AutoCloseable {
         }
         closed = true;
         scheduler.shutdownNow();
-        // Agents before coordinators before nodes: nobody is left who could take the end of a node for a crash.
+        // Stop the agents, then the coordinators, then the nodes, so that no stopped node is mistaken for a crash.
         for (int i = parts.size() - 1; i >= 0; i--) {
             parts.get(i).getValue().stop(parts.get(i).getKey(), STOP_TIMEOUT).ifPresent(narrator::tell);
         }
@@ -122,11 +127,11 @@ public final class QuickstartCluster implements AutoCloseable {
         RedisBinary binary = settings.redis().binary().map(RedisBinary::at).orElseGet(RedisBinary::find);
         PortPlan.of(settings).check();
         directory = QuickstartDirectory.open(settings);
-        // Before the first line is told: it is logged as well.
+        // Redirect the log before the first message, because messages are also logged.
         QuickstartLog.writeTo(directory.root());
         narrator.tell("redis-server " + binary.version() + " from " + binary.path()
                 + (binary.origin() == RedisBinary.Origin.EMBEDDED ? " (embedded)" : ""));
-        narrator.tell("data in " + directory.root() + (directory.isTemporary() ? " (removed at the end)" : ""));
+        narrator.tell("data in " + directory.root() + (directory.isTemporary() ? " (removed on exit)" : ""));
         if (settings.tls()) {
             certify();
         }
@@ -234,7 +239,7 @@ public final class QuickstartCluster implements AutoCloseable {
         for (var part : List.copyOf(parts)) {
             RunningPart up = Parts.await(part.getValue().part(), part.getKey(), START_TIMEOUT);
             narrator.tell(part.getKey() + " up");
-            // Telling cannot fail, and there is nobody to wait for it.
+            // Printing cannot fail, so the future is ignored.
             CompletableFuture<Void> unused = up.ended().thenAccept(narrator::tell);
         }
     }

@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Runs a whole cluster on this machine: real redis-server processes, their agents and a coordinator."
-                        + " Prints READY and the address when it is writable; Ctrl-C stops everything.")
+                "Runs a whole cluster on this machine: redis-server processes, their agents and a"
+                        + " coordinator. Prints READY and the URL once it is writable; Ctrl-C stops everything.")
 public final class QuickstartCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -37,7 +37,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "YAML file of settings: every flag without its dashes is a key. Also SLOTKEEPER_CONFIG.")
+            description = "YAML file whose keys are flag names without the leading dashes. Default:"
+                        + " SLOTKEEPER_CONFIG, if set.")
     Path config;
 
     @Option(
@@ -45,7 +46,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = CountConverter.Shards.class,
-            description = "Shards, 1 to 500. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards, 1 to 500. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -61,8 +62,8 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "7000",
             converter = PortConverter.class,
-            description = "First Redis port, the others follow; each node also takes its port + 10000."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "First of the consecutive Redis ports. Each node also uses its port + 10000."
+                        + " Default: ${DEFAULT-VALUE}.")
     int redisPort;
 
     @Option(
@@ -70,7 +71,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "8080",
             converter = PortConverter.class,
-            description = "REST, WebSocket, metrics. Default: ${DEFAULT-VALUE}.")
+            description = "Port for REST, WebSocket and metrics. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
@@ -78,7 +79,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "5701",
             converter = PortConverter.class,
-            description = "Membership; the agents take this port + 10. Default: ${DEFAULT-VALUE}.")
+            description = "Hazelcast membership port. The agents use this port + 10. Default: ${DEFAULT-VALUE}.")
     int clusterPort;
 
     @Option(
@@ -86,7 +87,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "6701",
             converter = PortConverter.class,
-            description = "Consensus. Default: ${DEFAULT-VALUE}.")
+            description = "Raft port. Default: ${DEFAULT-VALUE}.")
     int raftPort;
 
     @Option(
@@ -94,7 +95,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
-            description = "TCP bridge of the event bus; 0: none. Default: ${DEFAULT-VALUE}.")
+            description = "Port of the event bus TCP bridge; 0 disables it. Default: ${DEFAULT-VALUE}.")
     int bridgePort;
 
     @Option(
@@ -102,15 +103,15 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "PORT",
             converter = PortConverter.OrOff.class,
             description =
-                    "Tells clients of Redis Cluster and of Sentinel where the nodes are; 0: none. Without it: 26379,"
-                            + " or none while that is taken.")
+                    "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
+                        + " Default: 26379, if free.")
     Integer topologyPort;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Keeps data, slot map and history here and goes on from them at the next start. Without it: a"
-                    + " temporary directory, and nothing is kept.")
+            description = "Directory that keeps the data, slot map and history across restarts. Default: a"
+                        + " temporary directory.")
     Path dataDir;
 
     @Option(
@@ -118,8 +119,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1",
             converter = CoordinatorCount.class,
-            description = "Coordinators: 1, 3 or 5; the second takes the next port of each kind, and so on."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Number of coordinators: 1, 3 or 5. They use consecutive ports. Default: ${DEFAULT-VALUE}.")
     int coordinators;
 
     @Option(
@@ -127,20 +127,19 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "3s",
             converter = DurationConverter.class,
-            description = "How long a killed redis-server stays away before it is started again."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Delay before a killed redis-server is restarted. Default: ${DEFAULT-VALUE}.")
     Duration restartDelay;
 
     @Option(
             names = "--redis-server",
             paramLabel = "PATH",
-            description = "redis-server binary, 6.2 or newer. Without it: the one on the PATH, else the embedded one.")
+            description = "redis-server binary, 6.2 or newer. Default: from the PATH, else the embedded one.")
     Path redisServer;
 
     @Option(
             names = "--redis-password-file",
             paramLabel = "FILE",
-            description = "Holds the password of the nodes in one line; else SLOTKEEPER_REDIS_PASSWORD, else none.")
+            description = "File with the Redis password. Default: SLOTKEEPER_REDIS_PASSWORD, if set.")
     Path redisPasswordFile;
 
     @Option(
@@ -148,15 +147,15 @@ public final class QuickstartCommand implements Callable<Integer> {
             paramLabel = "ZONE",
             split = ",",
             defaultValue = "a,b,c",
-            description = "Failure domains, given to the nodes in turn; repeatable, or a comma list."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Comma-separated zones, assigned to the nodes round-robin. Default: ${DEFAULT-VALUE}.")
     List<String> zones;
 
     @Option(
             names = "--tls",
             fallbackValue = "true",
             description =
-                    "Agents and coordinators know each other by certificates, which are made in the data directory.")
+                    "Enables mutual TLS between agents and coordinators, with certificates generated in the"
+                        + " data directory.")
     boolean tls;
 
     @Mixin
@@ -164,7 +163,7 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     private final ProcessLauncher launcher;
 
-    /** Runs what the launcher starts. */
+    /** Creates the command, which starts its servers with the given launcher. */
     public QuickstartCommand(ProcessLauncher launcher) {
         this.launcher = launcher;
     }
@@ -181,7 +180,7 @@ public final class QuickstartCommand implements Callable<Integer> {
         Topology topology = new Topology(shards, replicas, redisPort, zones);
         if (zones.stream().anyMatch(String::isBlank)) {
             throw new ParameterException(
-                    spec.commandLine(), "--zones " + zones + " holds an empty name. Name each zone.");
+                    spec.commandLine(), "--zones " + zones + " contains an empty name. Give each zone a name.");
         }
         RedisAccess access = RedisAccess.read(null, redisPasswordFile, System.getenv(RedisAccess.VARIABLE));
         return new QuickstartSettings(
@@ -195,7 +194,10 @@ public final class QuickstartCommand implements Callable<Integer> {
                 new QuickstartSettings.Redis(Optional.ofNullable(redisServer), access));
     }
 
-    /** A group decides by majority: an even one survives no more losses than one less. */
+    /**
+     * Accepts 1, 3 or 5. Raft needs a quorum, so an even-sized group tolerates no more failures than a group with one
+     * member less.
+     */
     static final class CoordinatorCount implements picocli.CommandLine.ITypeConverter<Integer> {
         private static final Set<String> ALLOWED = Set.of("1", "3", "5");
 
@@ -203,8 +205,8 @@ public final class QuickstartCommand implements Callable<Integer> {
         public Integer convert(String value) {
             if (!ALLOWED.contains(value)) {
                 throw new picocli.CommandLine.TypeConversionException("'" + value
-                        + "' is not a number of coordinators: use 1, 3 (survives the loss of one) or 5 (of two); an even"
-                        + " group survives no more losses than one less");
+                        + "' is not a supported number of coordinators: use 1, 3 (tolerates one failure) or 5"
+                        + " (tolerates two); an even number adds no fault tolerance");
             }
             return Integer.valueOf(value);
         }

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of a quickstart: {@code coordinator/ID}, {@code nodes/PORT}, {@code certs}, {@code quickstart.yaml} and the log. Locked
- * while it is open, so that two quickstarts never share one.
+ * The data directory of a quickstart: {@code coordinator/ID}, {@code nodes/PORT}, {@code certs},
+ * {@code quickstart.yaml} and the log. It is locked while open, so that two quickstarts never share it.
  */
 final class QuickstartDirectory implements AutoCloseable {
     private static final String LOCK = "quickstart.lock";
@@ -36,9 +36,10 @@ final class QuickstartDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory named, or makes a temporary one.
+     * Opens the configured directory, or creates a temporary one.
      *
-     * @throws CommandFailure if it may not be written, is in use, holds something else, another cluster or half of one
+     * @throws CommandFailure if the directory is not writable, is in use, or contains unrelated files, a different
+     *     cluster or an incomplete one
      */
     static QuickstartDirectory open(QuickstartSettings settings) {
         Optional<Path> wanted =
@@ -61,32 +62,32 @@ final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
-    /** Where everything is. */
+    /** Returns the top-level directory. */
     Path root() {
         return root;
     }
 
-    /** Whether it is removed at the end. */
+    /** Returns whether the directory is deleted on close. */
     boolean isTemporary() {
         return temporary;
     }
 
-    /** Raft log and snapshots of a coordinator. */
+    /** Returns the directory for a coordinator's Raft log and snapshots. */
     Path coordinator(String id) {
         return root.resolve("coordinator").resolve(id);
     }
 
-    /** What agents and coordinators know each other by. */
+    /** Returns the directory for the certificates of agents and coordinators. */
     Path certificates() {
         return root.resolve("certs");
     }
 
-    /** Files of a node. */
+    /** Returns the directory of a Redis node. */
     Path node(int port) {
         return root.resolve("nodes").resolve(Integer.toString(port));
     }
 
-    /** From now on everything must be there at the next start. */
+    /** Records that the cluster is formed. Later starts then require all of its files. */
     void markFormed() {
         try {
             QuickstartManifest manifest = QuickstartManifest.read(root);
@@ -98,7 +99,7 @@ final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
-    /** Unlocks it, and removes it when it is temporary. */
+    /** Unlocks the directory, and deletes it if it is temporary. */
     @Override
     public void close() {
         try {
@@ -132,31 +133,26 @@ final class QuickstartDirectory implements AutoCloseable {
             if (foreign.isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        root + " holds " + foreign.get().getFileName() + ", but no " + QuickstartManifest.FILE
-                                + ": it is not the whole data directory of a quickstart. Restore "
-                                + QuickstartManifest.FILE
-                                + ", or choose an empty or new --data-dir.");
+                        root + " contains " + foreign.get().getFileName() + ", but no " + QuickstartManifest.FILE + ", so it is not a complete quickstart data directory. Restore " + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
             }
         }
     }
 
     private void requireComplete(Topology topology, int coordinators) {
         for (int i = 1; i <= coordinators; i++) {
-            requireContent(coordinator("c" + i), "the log of coordinator c" + i);
+            requireContent(coordinator("c" + i), "the Raft log of coordinator c" + i);
         }
         topology.members()
                 .forEach(member -> requireContent(
                         node(member.port()).resolve("nodes.conf"),
-                        "what node " + member.agent() + " knows of the cluster"));
+                        "the cluster state of node " + member.agent()));
     }
 
     private void requireContent(Path path, String meaning) {
         if (isEmpty(path)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    path + " is missing or empty: it holds " + meaning
-                            + ", and the rest of the cluster is there. Restore" + " it from a backup, or delete " + root
-                            + " to start a new cluster without its data.");
+                    path + " is missing or empty. It holds " + meaning + ", and the other files of the cluster still exist. Restore it from a backup, or delete " + root + " to start a new, empty cluster.");
         }
     }
 
@@ -179,8 +175,7 @@ final class QuickstartDirectory implements AutoCloseable {
             channel.close();
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Another quickstart runs on " + root + ": a data directory serves one at a time. Stop it, or choose"
-                            + " another --data-dir.");
+                    "Another quickstart is using " + root + ". Stop it, or choose another --data-dir.");
         }
         return channel;
     }
@@ -189,7 +184,7 @@ final class QuickstartDirectory implements AutoCloseable {
         try {
             return channel.tryLock();
         } catch (OverlappingFileLockException e) {
-            // Held by this very process: the same answer as held by another one.
+            // This process already holds the lock. Treat that like a lock held by another process.
             return null;
         }
     }
@@ -205,7 +200,7 @@ final class QuickstartDirectory implements AutoCloseable {
     private static String explain(Path path, IOException failure) {
         String where = path == null ? "A temporary directory" : "The data directory " + path;
         String remedy =
-                path == null ? "Check java.io.tmpdir, or name one by --data-dir." : "Choose another --data-dir.";
+                path == null ? "Check java.io.tmpdir, or specify --data-dir." : "Choose another --data-dir.";
         if (failure instanceof AccessDeniedException denied) {
             return where + " cannot be used: no permission for " + denied.getFile()
                     + ", which this user must be able to read and write. Change its permissions or owner. " + remedy;

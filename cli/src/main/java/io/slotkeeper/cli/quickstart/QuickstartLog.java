@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the log of a quickstart into a file instead of over the screen. */
+/** Redirects the log of a quickstart from the screen to a file. */
 final class QuickstartLog {
     private QuickstartLog() {}
 
-    /** From now on everything goes to {@code slotkeeper.log} in the directory, appended. */
+    /** Appends all further log output to {@code slotkeeper.log} in the directory. */
     static void writeTo(Path directory) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             var root = context.getLogger(Logger.ROOT_LOGGER_NAME);

@@ -9,17 +9,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * What is written into a data directory about the cluster in it. Shards, replicas and ports are fixed: the nodes know
- * each other by their ports, and the coordinator's log holds the counts.
+ * Describes the cluster in a quickstart data directory. The shards, replicas and ports cannot change later: the nodes
+ * address each other by port, and the Raft log stores the counts.
  *
- * @param shards as formed
- * @param replicas as formed
- * @param redisPort port of the first node
- * @param coordinators how many logs there are
- * @param formed whether the cluster was writable once; before that, an interrupted start may have left anything
+ * @param shards the number of shards
+ * @param replicas the number of replicas per shard
+ * @param redisPort the port of the first node
+ * @param coordinators the number of coordinators
+ * @param formed whether the cluster has ever been writable. Until then, an interrupted start may have left incomplete
+ *     files
  */
 record QuickstartManifest(int shards, int replicas, int redisPort, int coordinators, boolean formed) {
-    /** Name of the file. */
+    /** The manifest's file name. */
     static final String FILE = "quickstart.yaml";
 
     static QuickstartManifest of(QuickstartSettings settings) {
@@ -32,7 +33,7 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
         return new QuickstartManifest(shards, replicas, redisPort, coordinators, true);
     }
 
-    /** Replaces the file as a whole, so that it is never half-written. */
+    /** Replaces the file atomically. */
     void write(Path directory) throws IOException {
         Path aside = directory.resolve(FILE + ".new");
         Files.writeString(aside, """
@@ -47,9 +48,9 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
     }
 
     /**
-     * Reads it.
+     * Reads the manifest of a directory.
      *
-     * @throws CommandFailure if it is truncated or damaged
+     * @throws CommandFailure if the file is truncated or damaged
      */
     static QuickstartManifest read(Path directory) {
         Path file = directory.resolve(FILE);
@@ -64,15 +65,15 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
         } catch (IllegalArgumentException | CommandFailure e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    file + " is damaged (" + e.getMessage() + "): it must name shards, replicas, redis-port,"
+                    file + " is damaged (" + e.getMessage() + "): it must contain shards, replicas, redis-port,"
                             + " coordinators and formed. Restore it from a backup, or delete " + directory
-                            + " to start a new cluster without its data.",
+                            + " to start a new, empty cluster.",
                     e);
         }
     }
 
     /**
-     * Refuses to start this cluster as another one.
+     * Checks that the requested cluster has the same layout as the stored one.
      *
      * @throws CommandFailure naming the flag that differs
      */
@@ -87,8 +88,7 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
         if (kept != wanted) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    flag + " is " + wanted + ", but the cluster in " + directory + " was made with " + kept
-                            + ", which cannot be changed there. Start it with " + flag + " " + kept
+                    flag + " is " + wanted + ", but the cluster in " + directory + " was created with " + kept + ", which cannot be changed. Start it with " + flag + " " + kept
                             + ", or choose another --data-dir.");
         }
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of the quickstart, from the first line to the last. */
+/** One run of {@code slotkeeper quickstart}, from start to shutdown. */
 final class QuickstartSession {
     private static final Logger LOG = LoggerFactory.getLogger(QuickstartSession.class);
 
@@ -28,9 +28,9 @@ final class QuickstartSession {
     }
 
     /**
-     * Starts, shows what happens until the signal comes, stops.
+     * Starts the cluster, shows its events until the stop signal arrives, and stops it.
      *
-     * @throws CommandFailure if the start failed; everything is stopped then too
+     * @throws CommandFailure if the start failed; everything is stopped in that case too
      */
     ExitCode run(StopSignal signal) {
         Thread closer = new Thread(cluster::close, "quickstart-close");
@@ -38,7 +38,7 @@ final class QuickstartSession {
         try {
             started(signal).ifPresent(version -> {
                 announce();
-                // Whoever reads READY may kill a node before the stream is open.
+                // Pass the version, because a script that reads READY may kill a node before the stream is open.
                 show(version, signal);
             });
             narrator.tell("stopping");
@@ -54,9 +54,9 @@ final class QuickstartSession {
     }
 
     /**
-     * Starts on a thread of its own, so that a signal can interrupt it.
+     * Starts the cluster on a separate thread, so that a signal can interrupt the start.
      *
-     * @return the version of the slot map in the end; empty when a signal came
+     * @return the slot map version once the cluster is writable; empty if a signal arrived first
      */
     private OptionalLong started(StopSignal signal) {
         CompletableFuture<Long> done = new CompletableFuture<>();
@@ -79,7 +79,7 @@ final class QuickstartSession {
         }
     }
 
-    // The failure is passed on whatever it is: this is the end of a thread.
+    // This is the top of the thread, so every failure is passed to the future.
     private void start(CompletableFuture<Long> done) {
         try {
             done.complete(cluster.start());
@@ -101,7 +101,7 @@ final class QuickstartSession {
                         Style.FAINT,
                         "  " + password + "redis-cli -c -p " + redisPort + "    any Redis Cluster client works\n"
                                 + "  slotkeeper status" + coordinator + "\n"
-                                + "  in a browser: the same address\n"
+                                + "  dashboard: open the READY URL in a browser\n"
                                 + "  also: slots, nodes, watch, history, switchover, failover\n"
                                 + "  kill -9 a redis-server to see a failover; Ctrl-C stops everything"));
     }
@@ -116,7 +116,7 @@ final class QuickstartSession {
         try {
             Runtime.getRuntime().removeShutdownHook(closer);
         } catch (IllegalStateException e) {
-            LOG.debug("the process is ending already; closing twice does nothing", e);
+            LOG.debug("The JVM is already shutting down; the hook's second close is harmless", e);
         }
     }
 }

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the user asked a quickstart to be.
+ * The settings of a quickstart, as parsed from its flags.
  *
- * @param topology the nodes
+ * @param topology the layout of the nodes
  * @param coordinators 1, 3 or 5
- * @param ports of the coordinators
- * @param dataDir kept afterwards; absent: a temporary one
- * @param restartDelay how long a killed node stays away
- * @param tls whether agents and coordinators have certificates
- * @param writeSafety what stops a primary that is cut off
- * @param redis binary and password
+ * @param ports the coordinators' ports
+ * @param dataDir the directory to keep after the run; empty for a temporary one
+ * @param restartDelay the delay before a killed node is restarted
+ * @param tls whether agents and coordinators use mutual TLS
+ * @param writeSafety what fences an isolated primary
+ * @param redis the Redis binary and password
  */
 record QuickstartSettings(
         Topology topology,
@@ -27,14 +27,14 @@ record QuickstartSettings(
         boolean tls,
         WriteSafety writeSafety,
         Redis redis) {
-    /** Everything listens here. */
+    /** The address that all processes listen on. */
     static final String HOST = "127.0.0.1";
 
     /**
-     * The servers.
+     * The settings of the Redis servers.
      *
-     * @param binary absent: the one on the PATH, else the embedded one
-     * @param access how to log in
+     * @param binary the redis-server executable; if empty, the one on the PATH or else the embedded one
+     * @param access the Redis credentials
      */
     record Redis(Optional<Path> binary, RedisAccess access) {
         Optional<String> password() {
@@ -47,7 +47,7 @@ record QuickstartSettings(
         }
     }
 
-    /** Where the first coordinator serves. */
+    /** Returns the REST URL of the first coordinator. */
     String url() {
         return "http://" + HOST + ":" + ports.http();
     }

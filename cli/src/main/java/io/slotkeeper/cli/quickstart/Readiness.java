@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until the cluster says that it is ready and every shard has taken a write; tells what it waits for. */
+/**
+ * Waits until the cluster reports that it is ready and every shard has accepted a write. Prints what it is waiting for.
+ */
 final class Readiness {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 25;
 
-    /** Redis takes no write before; to ask meanwhile would only take the processor from the start. */
+    /**
+     * A cluster node rejects writes for this long after its start. Polling earlier would only take CPU from the start.
+     */
     private static final long FIRST_WRITE_MILLIS = 2000;
 
     private final CoordinatorClient client;
@@ -30,11 +34,11 @@ final class Readiness {
     }
 
     /**
-     * Blocks until then.
+     * Blocks until the cluster is writable.
      *
-     * @param nodesStartedNanos when the servers were started
-     * @return the version of the slot map whose shards took the writes
-     * @throws CommandFailure with the last thing it waited for, after two minutes or when interrupted
+     * @param nodesStartedNanos when the Redis servers were started
+     * @return the version of the slot map whose shards accepted the writes
+     * @throws CommandFailure after two minutes, naming the last obstacle, or when interrupted
      */
     long await(long nodesStartedNanos) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -46,7 +50,7 @@ final class Readiness {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "The cluster is not writable after " + TIMEOUT.toSeconds() + " s: " + waitingFor.get()
-                                + ". The log in the data directory says more; --data-dir DIR keeps it.");
+                                + ". See slotkeeper.log in the data directory; use --data-dir DIR to keep it.");
             }
             long ageMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nodesStartedNanos);
             pause(Math.max(POLL_MILLIS, FIRST_WRITE_MILLIS - ageMillis));
@@ -55,7 +59,7 @@ final class Readiness {
         return version;
     }
 
-    /** What is missing; empty when all is well. */
+    /** Returns what the cluster is still waiting for, or empty if it is writable. */
     private Optional<String> lookOnce() {
         try {
             JsonNode status = Json.parse(client.get("/v1/status"));

@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The redis-server children. One that ends without being told to is started again after a delay, for as long as the
- * quickstart runs. Thread-safe.
+ * Supervises the redis-server child processes. A process that exits unexpectedly is restarted after a delay, for as
+ * long as the quickstart runs. Thread-safe.
  */
 final class RedisNodes implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
     private static final int SIGNAL_BASE = 128;
 
-    /** To hear of an end at once would take the processor from the failover that follows it. */
+    /** Exits are polled, because handling an exit immediately would take CPU from the failover that follows it. */
     private static final long LOOK_MILLIS = 200;
 
     private final List<LocalServer> servers = new ArrayList<>();
@@ -33,10 +33,10 @@ final class RedisNodes implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * Nothing is started yet.
+     * Creates the supervisor without starting anything.
      *
-     * @param scheduler starts nodes again; not closed here
-     * @param news gets one sentence about every end and restart of a node
+     * @param scheduler runs the restarts; the caller shuts it down
+     * @param news receives one message for every exit and restart of a node
      */
     RedisNodes(
             QuickstartSettings settings,
@@ -57,42 +57,42 @@ final class RedisNodes implements AutoCloseable {
         }
     }
 
-    /** Starts all. */
+    /** Starts all servers. */
     void start() {
         servers.forEach(this::run);
-        // It ends with the scheduler.
+        // The task ends when the scheduler shuts down.
         ScheduledFuture<?> unused =
                 scheduler.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Waits until all answer.
+     * Waits until all servers answer {@code PING}.
      *
-     * @throws RedisProcessException if one does not
+     * @throws RedisProcessException if a server does not answer in time
      */
     void awaitAnswering() {
         servers.forEach(server -> server.awaitAnswering(ANSWER_TIMEOUT));
     }
 
-    /** Ends all by SIGTERM, at once, and waits for them. */
+    /** Sends SIGTERM to all servers in parallel, and waits for them to exit. */
     @Override
     public void close() {
         stopping = true;
         servers.parallelStream().forEach(LocalServer::stop);
     }
 
-    /** A scheduler repeats nothing that has failed once, and says nothing of it. */
+    /** Catches all exceptions, because a scheduler silently stops repeating a task that has thrown. */
     private void look() {
         try {
             noticeEnds();
         } catch (RuntimeException e) {
             if (!stopping) {
-                news.accept("the end of a redis-server may have been missed: " + e);
+                news.accept("failed to check for exited redis-server processes: " + e);
             }
         }
     }
 
-    /** Tells of those that have ended since the last look, and plans their restart. */
+    /** Reports the servers that have exited since the last poll, and schedules their restart. */
     synchronized void noticeEnds() {
         for (LocalServer server : servers) {
             if (!stopping && !server.isAlive() && running.remove(server)) {
@@ -124,7 +124,7 @@ final class RedisNodes implements AutoCloseable {
                 server.stop();
             }
         } catch (RedisProcessException | IllegalStateException e) {
-            news.accept("redis-server " + server.port() + " cannot be started again: " + e.getMessage());
+            news.accept("redis-server " + server.port() + " cannot be restarted: " + e.getMessage());
             schedule(server);
         }
     }

@@ -22,24 +22,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code slotkeeper rehearse}: a small cluster with a group of coordinators on free ports, which moves slots with keys,
- * switches over twice, loses its primaries and streams a change, then stops. The classes that this loads go into archives: from these,
- * coordinators and agents start in half the time, and do not stand still while they load what their first change takes. Each of
- * them has an archive of its own, since what is in it stays in memory.
+ * {@code slotkeeper build-cds}: the CDS training run. It starts a small cluster with three coordinators on free ports.
+ * The cluster migrates slots with keys, switches over twice, fails over both shards, streams a change, and stops.
+ *
+ * <p>The classes that this loads are written to CDS archives. With these, coordinators and agents start in half the
+ * time, and do not stall on class loading during their first topology change. Coordinators and agents have separate
+ * archives, because an archive's content stays in memory.
  */
 @Command(
-        name = "rehearse",
+        name = "build-cds",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description = "Starts a small cluster for a moment, so that servers start faster from then on.")
+        description = "Runs a small cluster briefly to build CDS archives, which make servers start faster.")
 public final class RehearseCommand implements Callable<Integer> {
-    /** They elect a leader: when one dies, its successor must not have to load what that takes. */
+    /** Three coordinators hold an election, so the archive contains the classes that a new leader needs. */
     private static final int COORDINATORS = 3;
 
     private static final int SHARDS = 2;
     private static final int NODES = 2 * SHARDS;
 
-    /** The agents' port comes so many after the coordinators' first one. */
+    /** The offset of the agents' port from the first coordinator's membership port. */
     private static final int AGENT_PORT = 10;
 
     @Spec
@@ -48,24 +50,24 @@ public final class RehearseCommand implements Callable<Integer> {
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "Notes the classes of this JVM here. It must list them (-XX:DumpLoadedClassList).")
+            description = "Archive for all classes of this JVM, which must run with -XX:DumpLoadedClassList.")
     Path archive;
 
     @Option(
             names = "--coordinators-archive",
             paramLabel = "FILE",
-            description = "Notes those of them here that a coordinator may load.")
+            description = "Archive for the classes of a coordinator.")
     Path coordinatorsArchive;
 
     @Option(
             names = "--agents-archive",
             paramLabel = "FILE",
-            description = "Runs one agent in a JVM of its own, and notes its classes here.")
+            description = "Archive for the classes of an agent, which then runs in its own JVM.")
     Path agentsArchive;
 
     private final ProcessLauncher launcher;
 
-    /** Runs what the launcher starts. */
+    /** Creates the command, which starts its servers with the given launcher. */
     public RehearseCommand(ProcessLauncher launcher) {
         this.launcher = launcher;
     }
@@ -77,7 +79,7 @@ public final class RehearseCommand implements Callable<Integer> {
                 Optional.ofNullable(agentsArchive).map(file -> new AgentApart(launcher, file, FreePorts.reserve()));
         QuickstartCluster cluster = new QuickstartCluster(
                 settings(), apart.map(ProcessLauncher.class::cast).orElse(launcher), narrator);
-        Thread closer = new Thread(cluster::close, "rehearse-close");
+        Thread closer = new Thread(cluster::close, "build-cds-close");
         Runtime.getRuntime().addShutdownHook(closer);
         try {
             cluster.start();

@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nodes of a quickstart.
+ * The layout of a quickstart's nodes.
  *
  * @param shards 1 to 500
- * @param replicas per shard, 0 to 5
- * @param redisPort port of the first node; the others follow
- * @param zones given to the nodes in turn; never empty
+ * @param replicas replicas per shard, 0 to 5
+ * @param redisPort the port of the first node; the other nodes use the following ports
+ * @param zones the zones, assigned to the nodes round-robin; never empty
  */
 record Topology(int shards, int replicas, int redisPort, List<String> zones) {
     Topology {
         zones = List.copyOf(zones);
     }
 
-    /** How many nodes there are. */
+    /** Returns the number of nodes. */
     int size() {
         return shards * (1 + replicas);
     }
 
-    /** In the order of their ports. */
+    /** Returns the nodes in port order. */
     List<Member> members() {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < size(); i++) {
@@ -33,9 +33,9 @@ record Topology(int shards, int replicas, int redisPort, List<String> zones) {
     /**
      * One node and its agent.
      *
-     * @param agent stable name of the agent
-     * @param port Redis port
-     * @param zone failure domain
+     * @param agent the agent's stable name
+     * @param port the Redis port
+     * @param zone the failure domain
      */
     record Member(String agent, int port, String zone) {}
 }

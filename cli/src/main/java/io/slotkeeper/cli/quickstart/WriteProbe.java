@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes a key to every shard and removes it: the cluster is writable when its clients can write, not when it says so. */
+/**
+ * Writes and deletes a key on every shard. The cluster counts as writable only when a client can write, whatever its
+ * status reports.
+ */
 final class WriteProbe implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -21,7 +24,10 @@ final class WriteProbe implements AutoCloseable {
         this.redis = new RedisSession(new RedisAccess(Optional.empty(), password, Optional.empty()), TIMEOUT);
     }
 
-    /** Has the keys for all slots found now: it takes some tens of milliseconds, which are free while the nodes take no write. */
+    /**
+     * Precomputes the hash tags of all slots. This takes tens of milliseconds, which cost nothing while the nodes still
+     * reject writes.
+     */
     static void prepare() {
         keyIn(0);
     }
@@ -31,9 +37,9 @@ final class WriteProbe implements AutoCloseable {
     }
 
     /**
-     * Tries every shard of a slot map.
+     * Writes to every shard of a slot map.
      *
-     * @return the first failure; empty when all shards take writes
+     * @return the first failure; empty if all shards accept writes
      */
     Optional<String> firstFailure(JsonNode slotMap) {
         List<JsonNode> shards = Json.elements(slotMap.path("shards")).toList();
@@ -48,7 +54,7 @@ final class WriteProbe implements AutoCloseable {
         String key = keyIn(shard.path("slots").path(0).path(0).asInt());
         NodeAddress address = NodeAddress.of(primary);
         try {
-            // Expires by itself, in case the removal does not arrive.
+            // The TTL removes the key if the DEL is lost.
             redis.call(address, "SET", key, "1", "EX", "10");
             redis.call(address, "DEL", key);
             return Optional.empty();

@@ -3,14 +3,17 @@ package io.slotkeeper.cli.redis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 
-/** Where a node accepts clients. */
+/** The address on which a node accepts clients. */
 public record NodeAddress(String host, int port) {
-    /** Reads a node of the REST API. */
+    /** Reads the address from a node object of the REST API. */
     public static NodeAddress of(JsonNode node) {
         return new NodeAddress(Json.text(node.path("host")), node.path("port").asInt());
     }
 
-    /** Reads {@code host:port} as servers write it in redirections, without brackets around an IPv6 address. */
+    /**
+     * Parses {@code host:port} as it appears in {@code MOVED} and {@code ASK} replies, without brackets around an IPv6
+     * address.
+     */
     public static NodeAddress parse(String text) {
         int colon = text.lastIndexOf(':');
         return new NodeAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));

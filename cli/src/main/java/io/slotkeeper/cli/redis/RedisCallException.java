@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.redis;
 
-/** A command got an error reply, or no reply. */
+/** Thrown when a Redis command gets an error reply or no reply. */
 public final class RedisCallException extends RuntimeException {
     /** The code of every failure that is not an error reply. */
     public static final String CONNECTION = "connection";
@@ -14,7 +14,7 @@ public final class RedisCallException extends RuntimeException {
         this.code = code;
     }
 
-    /** The first word of the error reply, or {@link #CONNECTION}. */
+    /** Returns the first word of the error reply, or {@link #CONNECTION}. */
     public String code() {
         return code;
     }

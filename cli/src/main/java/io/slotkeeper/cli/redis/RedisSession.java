@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Blocking calls to nodes, with one connection to each. A connection that fails is reopened by the next call. Used by one thread. */
+/** A blocking Redis client with one connection per node. The next call reopens a failed connection. Not thread-safe. */
 public final class RedisSession implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_CONNECTIONS = 256;
@@ -33,7 +33,11 @@ public final class RedisSession implements AutoCloseable {
     private final Map<NodeAddress, Redis> clients = new HashMap<>();
     private final Map<NodeAddress, Future<RedisConnection>> connections = new HashMap<>();
 
-    /** @param timeout for each call, including the time to connect */
+    /**
+     * Creates a session.
+     *
+     * @param timeout the timeout of each call, including the time to connect
+     */
     public RedisSession(RedisAccess access, Duration timeout) {
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(1)
@@ -75,7 +79,7 @@ public final class RedisSession implements AutoCloseable {
         }
     }
 
-    /** Not {@code batch}, which replaces the error code of the server with ERR. */
+    /** Sends the commands individually, because {@code batch} replaces the server's error code with ERR. */
     private static Future<List<String>> send(RedisConnection connection, List<List<String>> commands) {
         List<Future<Response>> replies = commands.stream()
                 .map(command -> connection.send(request(command)))
@@ -92,7 +96,7 @@ public final class RedisSession implements AutoCloseable {
     }
 
     private Future<RedisConnection> connect(NodeAddress node) {
-        // The caller learns of a broken connection from its command.
+        // A broken connection fails the caller's command, so the handler has nothing to do.
         return clients.computeIfAbsent(node, this::client)
                 .connect()
                 .map(connection -> connection.exceptionHandler(failure -> {}));

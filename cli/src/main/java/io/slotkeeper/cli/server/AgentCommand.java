@@ -19,7 +19,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper agent}. */
 @Command(
         name = "agent",
-        description = "Runs the sidecar of one Redis node: watches it, reports to the coordinators, acts on it.")
+        description = "Runs the sidecar of one Redis node. It monitors the node, sends heartbeats and"
+                        + " executes the leader's commands.")
 public final class AgentCommand extends ServerCommand {
     private static final Duration ZONE_PATIENCE = Duration.ofSeconds(30);
 
@@ -27,43 +28,43 @@ public final class AgentCommand extends ServerCommand {
             names = "--name",
             paramLabel = "NAME",
             required = true,
-            description = "Stable name, unique in the cluster; it outlives restarts of agent and node.")
+            description = "Unique agent name. Keep it the same across restarts of agent and node.")
     String name;
 
     @Option(
             names = "--redis",
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1:6379",
-            description = "The node: HOST:PORT, or unix:/PATH of its socket. Default: ${DEFAULT-VALUE}.")
+            description = "Address of the node: HOST:PORT or unix:/PATH. Default: ${DEFAULT-VALUE}.")
     String redis;
 
     @Option(
             names = "--announce",
             paramLabel = "HOST:PORT[@BUSPORT]",
-            description = "How clients and other nodes reach the node, when not by --redis; required with a socket.")
+            description = "Address that clients and other nodes use, if not --redis. Required with a Unix socket.")
     String announce;
 
     @Option(
             names = "--outside",
             paramLabel = "HOST:PORT",
             description =
-                    "How clients behind NAT, a load balancer or the like reach the node; the slot map tells it besides the"
-                            + " other address. Without it: by the node's cluster-announce-hostname, if it has one.")
+                    "Additional address in the slot map, for clients behind NAT or a load balancer."
+                        + " Default: the node's cluster-announce-hostname, if set.")
     String outside;
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
             defaultValue = "",
-            description = "Failure domain: a primary and its replicas are spread over zones.")
+            description = "Failure domain of the node. A primary and its replicas are spread across zones.")
     String zone;
 
     @Option(
             names = "--zone-file",
             paramLabel = "FILE",
             description =
-                    "Holds the failure domain in one line instead, for example a file of Kubernetes' downward API;"
-                            + " waited for, up to 30s, while it is empty.")
+                    "File with the zone, such as a Kubernetes downward API file. The agent waits up to 30s"
+                        + " for its content.")
     Path zoneFile;
 
     @Option(
@@ -71,7 +72,7 @@ public final class AgentCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "5711",
             converter = PortConverter.class,
-            description = "Membership; agents on one host need one each. Default: ${DEFAULT-VALUE}.")
+            description = "Hazelcast membership port, unique per agent on a host. Default: ${DEFAULT-VALUE}.")
     int clusterPort;
 
     @Option(
@@ -79,7 +80,8 @@ public final class AgentCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "1s",
             converter = DurationConverter.class,
-            description = "Silence after which the node is reported as not answering. Default: ${DEFAULT-VALUE}.")
+            description = "Time without a reply after which the node is reported as unresponsive."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration hangAfter;
 
     @Option(
@@ -87,8 +89,8 @@ public final class AgentCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "15s",
             converter = DurationConverter.class,
-            description = "Silence after which the node counts as hung even if its process is at work, as with a long"
-                    + " script; longer than --hang-after. Default: ${DEFAULT-VALUE}.")
+            description = "Time without a reply after which even a busy node (a long script, for example) counts"
+                        + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
     Duration busyAfter;
 
     @Mixin
@@ -106,7 +108,7 @@ public final class AgentCommand extends ServerCommand {
     @Mixin
     MembershipOptions membership;
 
-    /** Runs what the launcher starts. */
+    /** Creates the command, which starts its agent with the given launcher. */
     public AgentCommand(ProcessLauncher launcher) {
         super(launcher);
     }
@@ -118,7 +120,7 @@ public final class AgentCommand extends ServerCommand {
         }
         if (!zone.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "--zone and --zone-file both say where the node is: give one of them.");
+                    spec.commandLine(), "--zone and --zone-file cannot be combined. Use only one of them.");
         }
         return ZoneFile.waitFor(zoneFile, ZONE_PATIENCE, read -> with.startAgent(settings(read)));
     }

@@ -6,61 +6,61 @@ import io.slotkeeper.cli.process.AgentSettings;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Where an agent listens, and who may read its metrics. */
+/** The flags for an agent's ports, and for access to its metrics. */
 final class AgentServingOptions {
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
-            description = "Health and metrics; 0: none. Default: ${DEFAULT-VALUE}.")
+            description = "Port for health and metrics; 0 disables it. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
-            names = "--endorsement-port",
+            names = "--peer-lease-port",
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
             description =
-                    "Where the agents of the shard's other nodes ask whether the primary may go on while no coordinator is"
-                            + " there; 0: any free port. Default: ${DEFAULT-VALUE}.")
+                    "Port on which the shard's agents renew the primary's lease while no coordinator is"
+                        + " reachable; 0 picks a free port. Default: ${DEFAULT-VALUE}.")
     int endorsementPort;
 
     @Option(
-            names = "--import-port",
+            names = "--migration-port",
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
             description =
-                    "Where nodes send keys one by one, when somebody has begun to move their slots by hand; 0: any free"
-                            + " port. Default: ${DEFAULT-VALUE}.")
+                    "Port that receives keys by MIGRATE, to finish slot migrations started by other tools;"
+                        + " 0 picks a free port. Default: ${DEFAULT-VALUE}.")
     int importPort;
 
     @Option(
             names = "--api-tokens-file",
             paramLabel = "FILE",
             description =
-                    "/metrics wants a token of this file, as the coordinators do: the same file will do. Without it"
-                            + " everybody who reaches the port may read them.")
+                    "File with the tokens that /metrics accepts; the coordinators' file works. Default: no"
+                        + " authentication.")
     Path apiTokensFile;
 
     @Option(
             names = "--api-cert-file",
             paramLabel = "FILE",
-            description = "PEM file with the certificate of the HTTP port, which then speaks TLS.")
+            description = "Certificate (PEM) that enables TLS on the HTTP port.")
     Path apiCertFile;
 
     @Option(
             names = "--api-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --api-cert-file.")
     Path apiKeyFile;
 
     AgentSettings.Ports ports() {
         return new AgentSettings.Ports(httpPort, endorsementPort, importPort);
     }
 
-    /** Refuses files that cannot be meant, before anything is started. */
+    /** Validates the files before anything starts, and returns the access settings. */
     AccessOptions access() {
         return ApiAccessOptions.checked(apiTokensFile, apiCertFile, apiKeyFile);
     }

@@ -10,36 +10,35 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How a coordinator guards its interfaces. */
+/** The flags for authentication and TLS on a coordinator's APIs. */
 final class ApiAccessOptions {
     @Option(
             names = "--api-tokens-file",
             paramLabel = "FILE",
             description =
-                    "REST, the stream and the bridge want a token of this file: lines `admin TOKEN` and `read TOKEN`."
-                            + " Without it everybody who reaches the ports may do everything.")
+                    "File with `admin TOKEN` and `read TOKEN` lines for REST, the stream and the bridge."
+                        + " Without it, anyone who reaches the ports has admin access.")
     Path apiTokensFile;
 
     @Option(
             names = "--api-cert-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the certificate that clients of REST, the stream and the bridge are shown; they"
-                            + " then have to use TLS.")
+                    "Certificate (PEM) that makes REST, the stream and the bridge require TLS.")
     Path apiCertFile;
 
     @Option(
             names = "--api-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --api-cert-file.")
     Path apiKeyFile;
 
-    /** Refuses files that cannot be meant, before anything is started. */
+    /** Validates the files before anything starts, and returns the access settings. */
     AccessOptions access() {
         return checked(apiTokensFile, apiCertFile, apiKeyFile);
     }
 
-    /** As above; each may be null. */
+    /** Validates the given files and returns the access settings. Each file may be null. */
     static AccessOptions checked(Path tokens, Path certificate, Path key) {
         if (tokens != null) {
             checkTokens(tokens);
@@ -59,7 +58,7 @@ final class ApiAccessOptions {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--api-tokens-file " + file + " cannot be read ("
-                            + e.getClass().getSimpleName() + "). It must name a file that this user may read.",
+                            + e.getClass().getSimpleName() + "). Check that the file exists and that this user can read it.",
                     e);
         }
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "config check",
         mixinStandardHelpOptions = true,
         description =
-                "Says what is wrong with a configuration file, or that a server would start with it. Starts nothing.")
+                "Validates a server's configuration file without starting anything.")
 public final class ConfigCheckCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -27,7 +27,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;
 
-    /** For a process with this environment. */
+    /** Creates the command for a process with the given environment. */
     public ConfigCheckCommand(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
     }

@@ -17,11 +17,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code slotkeeper config show}. Settings name files of secrets, never secrets. */
+/**
+ * {@code slotkeeper config show}. The output contains no secrets, because settings only name the files that hold them.
+ */
 @Command(
         name = "config show",
         mixinStandardHelpOptions = true,
-        description = "Shows every setting of a server with the value that it would have, and where that comes from.")
+        description = "Shows the effective value and the source of every setting of a server.")
 public final class ConfigShowCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -34,7 +36,7 @@ public final class ConfigShowCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;
 
-    /** For a process with this environment. */
+    /** Creates the command for a process with the given environment. */
     public ConfigShowCommand(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
     }

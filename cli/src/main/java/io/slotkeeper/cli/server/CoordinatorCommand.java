@@ -28,13 +28,13 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper coordinator}. */
 @Command(
         name = "coordinator",
-        description = "Runs a coordinator: forms the cluster, decides failovers, publishes the slot map.")
+        description = "Runs a coordinator, which forms the cluster, decides failovers and publishes the slot map.")
 public final class CoordinatorCommand extends ServerCommand {
     @Option(
             names = "--id",
             paramLabel = "ID",
             defaultValue = "c1",
-            description = "Stable name, unique among the coordinators. Default: ${DEFAULT-VALUE}.")
+            description = "Unique, stable coordinator name. Default: ${DEFAULT-VALUE}.")
     String id;
 
     @Option(
@@ -42,7 +42,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "8080",
             converter = PortConverter.class,
-            description = "REST, WebSocket, metrics. Default: ${DEFAULT-VALUE}.")
+            description = "Port for REST, WebSocket and metrics. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
@@ -50,7 +50,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "5701",
             converter = PortConverter.class,
-            description = "Membership. Default: ${DEFAULT-VALUE}.")
+            description = "Hazelcast membership port. Default: ${DEFAULT-VALUE}.")
     int clusterPort;
 
     @Option(
@@ -58,7 +58,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "6701",
             converter = PortConverter.class,
-            description = "Consensus. Default: ${DEFAULT-VALUE}.")
+            description = "Raft port. Default: ${DEFAULT-VALUE}.")
     int raftPort;
 
     @Option(
@@ -66,7 +66,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
-            description = "TCP bridge of the event bus; 0: none. Default: ${DEFAULT-VALUE}.")
+            description = "Port of the event bus TCP bridge; 0 disables it. Default: ${DEFAULT-VALUE}.")
     int bridgePort;
 
     @Option(
@@ -75,8 +75,8 @@ public final class CoordinatorCommand extends ServerCommand {
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
             description =
-                    "Event bus, for clustered Vert.x applications; not open with --cluster-ca-file. 0: any free port."
-                            + " Default: ${DEFAULT-VALUE}.")
+                    "Event bus port for clustered Vert.x applications; 0 picks a free port. Closed with"
+                        + " --cluster-ca-file. Default: ${DEFAULT-VALUE}.")
     int eventBusPort;
 
     @Option(
@@ -84,40 +84,43 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "ID=HOST:PORT",
             split = ",",
             description =
-                    "Raft address of every coordinator of a new group, this one included; repeatable, or a comma list."
-                            + " Later the group is what `slotkeeper coordinator list` shows. Without it: this one alone.")
+                    "Comma-separated Raft addresses of all coordinators of a new group, including this one."
+                        + " `slotkeeper coordinator list` shows the current group. Default: only this"
+                        + " coordinator.")
     List<String> peers = List.of();
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             required = true,
-            description = "Holds the Raft log and its snapshots; created when missing.")
+            description = "Directory for the Raft log and snapshots. Created if missing.")
     Path dataDir;
 
     @Option(
             names = "--replace",
             fallbackValue = "true",
             description =
-                    "Stands in for the coordinator of this --id whose data directory is lost for good: takes the log"
-                            + " from the others and votes only then. Needs an empty --data-dir and a group of 3 or 5.")
+                    "Replaces the coordinator with this --id after its data directory is lost, and votes"
+                        + " only after copying the Raft log from the others. Needs an empty --data-dir and a"
+                        + " group of 3 or 5.")
     boolean replace;
 
     @Option(
             names = "--replace-when-empty",
             fallbackValue = "true",
             description =
-                    "As --replace at every start that finds --data-dir empty, and nothing otherwise. Only where a volume"
-                            + " comes back whole or is lost for good, as in Kubernetes; needs a group of 3 or 5.")
+                    "Applies --replace whenever --data-dir is empty at startup. Safe only if volumes return"
+                        + " intact or never, as in Kubernetes; needs a group of 3 or 5.")
     boolean replaceWhenEmpty;
 
     @Option(
-            names = "--keep-way-back",
+            names = "--allow-rollback",
             fallbackValue = "true",
             description =
-                    "Writes nothing that the release before could not read, so that all coordinators can go back to it."
-                            + " While one of them has this, what is new in the log waits: declared users, settings and"
-                            + " functions, longer leases on busy machines, addresses for clients outside, and what lets a move bear two failures at once.")
+                    "Keeps the Raft log readable by the previous release, so that the coordinators can be"
+                        + " downgraded. While any coordinator has this flag, these are unavailable: managed"
+                        + " users, settings and functions, adaptive leases, outside addresses, adding or moving"
+                        + " coordinators, and the protection of slot migrations against double failures.")
     boolean keepWayBack;
 
     @Option(
@@ -125,7 +128,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "N",
             defaultValue = "3",
             converter = CountConverter.Shards.class,
-            description = "Shards to form, 1 to 500; fixed once the cluster is formed. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards of a new cluster, 1 to 500. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -142,17 +145,17 @@ public final class CoordinatorCommand extends ServerCommand {
             defaultValue = "spread",
             converter = GroupingConverter.class,
             description =
-                    "Which nodes of a new cluster become one shard. spread: those that share the fewest hosts and zones. names: the"
-                            + " agent NAME-S-N is node N of shard S, both from 0, and exactly these are waited for."
-                            + " Default: ${DEFAULT-VALUE}.")
+                    "How a new cluster's nodes form shards. spread: across hosts and zones; names: waits"
+                        + " for all agents named NAME-S-N (node N of shard S, both from 0)."
+                        + " Default: ${DEFAULT-VALUE}.")
     Grouping grouping;
 
     @Option(
             names = "--adopt",
             fallbackValue = "true",
             description =
-                    "Forms no cluster, and touches no node, until `slotkeeper adopt` or `slotkeeper observe` is run."
-                            + " --shards and --replicas count for nothing then.")
+                    "Waits for `slotkeeper adopt` or `slotkeeper observe` instead of forming a cluster, and"
+                        + " changes no node until then. Ignores --shards and --replicas.")
     boolean adopt;
 
     @Option(
@@ -160,8 +163,7 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "1s",
             converter = DurationConverter.UpToAnHour.class,
-            description = "Shortest time between two unplanned failovers of one shard, 0 to 1h."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Minimum time between two failovers of a shard, 0 to 1h. Default: ${DEFAULT-VALUE}.")
     Duration failoverMinInterval;
 
     @Option(
@@ -169,8 +171,9 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "1s",
             converter = DurationConverter.class,
-            description = "How long a primary may accept writes without a renewal, 500ms to 60s; the same on all"
-                    + " coordinators. A silent host is replaced after about 1.3 times this. Default: ${DEFAULT-VALUE}.")
+            description = "How long a primary may accept writes without a renewal, 500ms to 60s; use the same"
+                        + " value on all coordinators. An unreachable host fails over after about 1.3 leases."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration lease;
 
     @Option(
@@ -179,8 +182,8 @@ public final class CoordinatorCommand extends ServerCommand {
             arity = "1",
             defaultValue = "false",
             description =
-                    "Replace a primary that neither the leader nor its own agent is heard from, although a replica"
-                            + " still reaches it; once its lease is over. Default: ${DEFAULT-VALUE}.")
+                    "Fails over a primary that is partitioned from the leader once its lease expires, even"
+                        + " if a replica still reaches it. Default: ${DEFAULT-VALUE}.")
     boolean promotePartitioned;
 
     @Mixin
@@ -192,8 +195,8 @@ public final class CoordinatorCommand extends ServerCommand {
             defaultValue = "wait",
             converter = ShardLostConverter.class,
             description =
-                    "What is done when all nodes of a shard are gone. wait: for one to come back. reassign: its slots go"
-                            + " to the other shards, and its keys are given up for lost. Default: ${DEFAULT-VALUE}.")
+                    "Policy when all nodes of a shard are down. wait: for a node to return; reassign: give"
+                        + " its slots to the other shards, losing the keys. Default: ${DEFAULT-VALUE}.")
     ShardLost shardLost;
 
     @Option(
@@ -201,8 +204,8 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "How long all nodes of a shard must be gone before its slots are reassigned, 5s to 24h."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "How long a shard must be down before its slots are reassigned, 5s to 24h."
+                        + " Default: ${DEFAULT-VALUE}.")
     Duration reassignAfter;
 
     @Option(
@@ -211,10 +214,9 @@ public final class CoordinatorCommand extends ServerCommand {
             defaultValue = "revert",
             converter = ForeignChangeConverter.class,
             description =
-                    "What is done about slots that somebody moves by other means than Slotkeeper, and about declared users,"
-                            + " settings and functions that somebody changes at one node. revert: slots go back to their"
-                            + " shard, with their keys, and the node gets what is declared. adopt: slots stay, and all nodes"
-                            + " get the change. Default: ${DEFAULT-VALUE}.")
+                    "Policy for slots, managed users, settings and functions that are changed outside"
+                        + " Slotkeeper. revert: undo the change, migrating slots back with their keys; adopt:"
+                        + " keep it, on all nodes. Default: ${DEFAULT-VALUE}.")
     ForeignChangePolicy foreignChange;
 
     @Option(
@@ -223,9 +225,9 @@ public final class CoordinatorCommand extends ServerCommand {
             defaultValue = "wait",
             converter = SparePolicyConverter.class,
             description =
-                    "What is done with nodes that are in no shard, once the cluster is formed. wait: nothing until somebody asks"
-                            + " for it. replica: they become replicas where one is missing. shard: the same, and when none is"
-                            + " missing they form a shard. Default: ${DEFAULT-VALUE}.")
+                    "Policy for spare nodes of a formed cluster. wait: leave them unused; replica: replace"
+                        + " missing replicas; shard: also form new shards from the rest."
+                        + " Default: ${DEFAULT-VALUE}.")
     SparePolicy spares;
 
     @Parameters(
@@ -233,8 +235,8 @@ public final class CoordinatorCommand extends ServerCommand {
             paramLabel = "[restore FILE]",
             hideParamSyntax = true,
             description =
-                    "Does not run: makes --data-dir, which must be empty, from a file that `slotkeeper coordinator"
-                            + " backup` wrote. The same file for every coordinator of a group.")
+                    "Fills the empty --data-dir from a `slotkeeper coordinator backup` file, then exits."
+                        + " Use the same file for every coordinator of the group.")
     List<String> instead = List.of();
 
     @Mixin
@@ -255,7 +257,7 @@ public final class CoordinatorCommand extends ServerCommand {
     @Mixin
     MembershipOptions membership;
 
-    /** Runs what the launcher starts. */
+    /** Creates the command, which starts its coordinator with the given launcher. */
     public CoordinatorCommand(ProcessLauncher launcher) {
         super(launcher);
     }
@@ -267,14 +269,12 @@ public final class CoordinatorCommand extends ServerCommand {
 
     private int restore() {
         if (instead.size() != 2 || !instead.get(0).equals("restore")) {
-            throw usage("'" + String.join(" ", instead) + "' is nothing that a coordinator does: write restore FILE, or"
-                    + " flags only to run it.");
+            throw usage("'" + String.join(" ", instead) + "' is not a valid argument: use restore FILE, or only flags to run the coordinator.");
         }
         long version = BackupFile.restore(Path.of(instead.get(1)), settings());
         Terminal.of(spec)
-                .message("Coordinator " + id + " begins at version " + version
-                        + " of the slot map. Once all of its group"
-                        + " run, they observe the nodes; `slotkeeper adopt` puts them in charge.");
+                .message("Restored coordinator " + id + " to slot map version " + version + ". Once all coordinators of the group are running, they only observe the nodes. Run"
+                        + " `slotkeeper adopt` to manage the nodes again.");
         return 0;
     }
 
@@ -291,8 +291,7 @@ public final class CoordinatorCommand extends ServerCommand {
     private CoordinatorSettings settings() {
         Map<String, String> all = peers.isEmpty() ? Map.of(id, membership.host + ":" + raftPort) : peersById();
         if (!all.containsKey(id)) {
-            throw usage("--peers " + all.keySet() + " does not name this coordinator, --id " + id
-                    + ". List every coordinator, this one included.");
+            throw usage("--peers " + all.keySet() + " does not include this coordinator (--id " + id + "). List every coordinator, including this one.");
         }
         AccessOptions access = apiAccess.access();
         return new CoordinatorSettings(
@@ -331,14 +330,13 @@ public final class CoordinatorCommand extends ServerCommand {
         for (String peer : peers) {
             int sign = peer.indexOf('=');
             if (sign < 1) {
-                throw usage("--peers: '" + peer + "' is not a coordinator: write ID=HOST:PORT.");
+                throw usage("--peers: '" + peer + "' is not a valid coordinator: use ID=HOST:PORT.");
             }
             String address = new MembershipOptions.HostPortConverter().convert(peer.substring(sign + 1));
             String name = peer.substring(0, sign).strip();
             String other = all.put(name, address);
             if (other != null) {
-                throw usage("--peers names " + name + " twice, at " + other + " and at " + address
-                        + ". Give every coordinator an id of its own.");
+                throw usage("--peers lists " + name + " twice, at " + other + " and at " + address + ". Give every coordinator a unique ID.");
             }
         }
         return all;
@@ -348,37 +346,37 @@ public final class CoordinatorCommand extends ServerCommand {
         return new ParameterException(spec.commandLine(), text);
     }
 
-    /** What is done when all nodes of a shard are gone. */
+    /** The policy for a shard whose nodes are all down. */
     enum ShardLost {
         WAIT,
         REASSIGN
     }
 
-    /** Names of policies in lower case. */
+    /** Parses {@code --foreign-change}. */
     static final class ForeignChangeConverter extends ConstantConverter<ForeignChangePolicy> {
         ForeignChangeConverter() {
-            super(ForeignChangePolicy.class, "is no policy for foreign changes");
+            super(ForeignChangePolicy.class, "is not a policy for foreign changes");
         }
     }
 
-    /** Names of groupings in lower case. */
+    /** Parses {@code --grouping}. */
     static final class GroupingConverter extends ConstantConverter<Grouping> {
         GroupingConverter() {
-            super(Grouping.class, "is no grouping");
+            super(Grouping.class, "is not a grouping");
         }
     }
 
-    /** Names of policies in lower case. */
+    /** Parses {@code --spares}. */
     static final class SparePolicyConverter extends ConstantConverter<SparePolicy> {
         SparePolicyConverter() {
-            super(SparePolicy.class, "is no policy for spare nodes");
+            super(SparePolicy.class, "is not a policy for spare nodes");
         }
     }
 
-    /** Names of policies in lower case. */
+    /** Parses {@code --shard-lost}. */
     static final class ShardLostConverter extends ConstantConverter<ShardLost> {
         ShardLostConverter() {
-            super(ShardLost.class, "is no policy for lost shards");
+            super(ShardLost.class, "is not a policy for lost shards");
         }
     }
 }

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** How a coordinator or agent joins the cluster. */
+/** The flags with which a coordinator or agent joins the Hazelcast cluster. */
 final class MembershipOptions {
     @Option(
             names = "--host",
             paramLabel = "HOST",
             defaultValue = "127.0.0.1",
-            description = "Address to bind to and to be reached at. Default: ${DEFAULT-VALUE}.")
+            description = "Address to bind to and to advertise. Default: ${DEFAULT-VALUE}.")
     String host;
 
     @Option(
@@ -28,31 +28,29 @@ final class MembershipOptions {
             split = ",",
             defaultValue = "127.0.0.1:5701",
             converter = HostPortConverter.class,
-            description = "Members to look for: the coordinators' cluster ports; repeatable, or a comma list."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Comma-separated coordinator addresses, each with its --cluster-port."
+                        + " Default: ${DEFAULT-VALUE}.")
     List<String> seeds;
 
     @Option(
             names = "--cluster-ca-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the authorities whose certificates agents and coordinators accept from each other. With"
-                            + " it nobody gives or takes orders without one; `slotkeeper certs` makes them. Without it"
-                            + " everybody who reaches the ports may.")
+                    "CA certificates (PEM) for mutual TLS between agents and coordinators; see `slotkeeper"
+                        + " certs`. Without it, anyone who reaches the ports can send or receive commands.")
     Path clusterCaFile;
 
     @Option(
             names = "--cluster-cert-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the certificate that this process shows to agents and coordinators. Its subject has"
-                            + " OU=slotkeeper-coordinator or OU=slotkeeper-agent.")
+                    "Certificate (PEM) of this process, with OU=slotkeeper-coordinator or OU=slotkeeper-agent.")
     Path clusterCertFile;
 
     @Option(
             names = "--cluster-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --cluster-cert-file.")
     Path clusterKeyFile;
 
     JoinSettings with(int clusterPort) {
@@ -69,14 +67,15 @@ final class MembershipOptions {
         if (given.size() < 3) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--cluster-ca-file, --cluster-cert-file and --cluster-key-file belong together: give all or none of them.");
+                    "--cluster-ca-file, --cluster-cert-file and --cluster-key-file must be used together."
+                        + " Set all or none of them.");
         }
         return Optional.of(new ClusterFiles(clusterCaFile, clusterCertFile, clusterKeyFile));
     }
 
-    /** Addresses of members. */
+    /** Validates a {@code HOST:PORT} address. */
     static final class HostPortConverter implements picocli.CommandLine.ITypeConverter<String> {
-        /** A name, an IPv4 address, or an IPv6 address with or without brackets. */
+        /** A host name, an IPv4 address, or an IPv6 address with or without brackets. */
         private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.%a-z]+]|[0-9A-Fa-f:.]+");
 
         @Override
@@ -85,7 +84,7 @@ final class MembershipOptions {
             int colon = value.lastIndexOf(':');
             if (colon < 1 || !HOST.matcher(value.substring(0, colon)).matches()) {
                 throw new picocli.CommandLine.TypeConversionException(
-                        "'" + value + "' is not an address: write HOST:PORT");
+                        "'" + value + "' is not an address: use HOST:PORT");
             }
             new PortConverter().convert(value.substring(colon + 1));
             return value;

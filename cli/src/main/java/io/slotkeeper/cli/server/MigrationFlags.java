@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How much of the cluster operations that move slots may take up. */
+/** The flags that limit the load of slot migrations on the cluster. */
 final class MigrationFlags {
     @Spec(Spec.Target.MIXEE)
     CommandSpec spec;
@@ -19,8 +19,8 @@ final class MigrationFlags {
             paramLabel = "DURATION",
             defaultValue = "20ms",
             converter = DurationConverter.class,
-            description = "How long one MIGRATE may block a node, 1ms to 1s, where slots were begun to move by hand."
-                    + " Copies give way when clients wait for a quarter of it; at 1s never. Default: ${DEFAULT-VALUE}.")
+            description = "Longest time that one MIGRATE may block a node, 1ms to 1s. Slot copies slow down when"
+                        + " client latency exceeds a quarter of this, except at 1s. Default: ${DEFAULT-VALUE}.")
     Duration maxBlock;
 
     @Option(
@@ -28,7 +28,7 @@ final class MigrationFlags {
             paramLabel = "N",
             defaultValue = "16",
             converter = CountConverter.Sources.class,
-            description = "Shards that may send keys at a time, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum shards that send keys at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
     int sources;
 
     @Option(
@@ -37,27 +37,27 @@ final class MigrationFlags {
             defaultValue = "1",
             converter = CountConverter.Sources.class,
             description =
-                    "Shards that may send keys to the same shard at a time, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+                    "Maximum shards that send keys to one shard at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
     int sourcesPerTarget;
 
     @Option(
-            names = "--migrate-window-slots",
+            names = "--migrate-batch-slots",
             paramLabel = "N",
             defaultValue = "1024",
             converter = CountConverter.WindowSlots.class,
-            description = "Most slots that are opened together, 1 to 1024; fewer when they hold many keys."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Maximum slots per migration batch, 1 to 1024. Slots with many keys form smaller"
+                        + " batches. Default: ${DEFAULT-VALUE}.")
     int windowSlots;
 
     @Option(
             names = "--migrate-atomic",
             fallbackValue = "true",
             description =
-                    "Let servers that can (Valkey 9, Redis 8.4) move whole slots by themselves: twice as fast with Valkey,"
-                            + " and clients of the sender wait longer. Others, and moves with a throttle, have their keys copied.")
+                    "Uses the atomic slot migration of Valkey 9 and Redis 8.4, unless a throttle is set. It"
+                        + " is twice as fast on Valkey, but raises client latency on the source.")
     boolean atomic;
 
-    /** Fails with a complaint that names the flag. */
+    /** Returns the migration options, or throws a usage error that names the invalid flag. */
     MigrationOptions options() {
         long millis = maxBlock.toMillis();
         if (millis < 1 || millis > 1000) {

@@ -14,19 +14,19 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Who is told of what happens. */
+/** The flags for notifications about history events. */
 final class NotificationFlags {
     @Option(
             names = "--notify-url-file",
             paramLabel = "FILE",
             description =
-                    "Holds an http or https address in one line: the leader posts entries of the history there, as JSON.")
+                    "File with a webhook URL (http or https). The leader posts history events to it as JSON.")
     Path notifyUrlFile;
 
     @Option(
             names = "--notify-command",
             paramLabel = "FILE",
-            description = "Program that the leader runs for each such entry, with the JSON on its standard input.")
+            description = "Program that the leader runs for each notification, with the JSON on standard input.")
     Path notifyCommand;
 
     @Option(
@@ -35,11 +35,12 @@ final class NotificationFlags {
             split = ",",
             converter = CodeConverter.class,
             description =
-                    "Reason codes of the entries that are told, as `slotkeeper history` shows them; repeatable, or a comma list."
-                            + " Without it: what costs a shard its primary, its writes or its guard, what pauses an operation, and RECOVERED.")
+                    "Comma-separated reason codes to notify about, as shown by `slotkeeper history`."
+                        + " Default: the loss of a primary, write availability, the last replica or an agent;"
+                        + " paused operations; RECOVERED.")
     List<String> notifyCodes = List.of();
 
-    /** Refuses files that cannot be meant, before anything is started. */
+    /** Validates the files before anything starts, and returns the notification settings. */
     NotifyOptions options() {
         if (notifyUrlFile != null) {
             try {
@@ -51,7 +52,7 @@ final class NotificationFlags {
         if (notifyCommand != null && !Files.isExecutable(notifyCommand)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--notify-command " + notifyCommand + " is no program that this user may run; chmod +x may help.");
+                    "--notify-command " + notifyCommand + " is not executable by this user. Check the path, or run chmod +x on it.");
         }
         return new NotifyOptions(
                 Optional.ofNullable(notifyUrlFile),
@@ -59,7 +60,7 @@ final class NotificationFlags {
                 notifyCodes.isEmpty() ? NotifyOptions.USUAL : new HashSet<>(notifyCodes));
     }
 
-    /** In whatever case. */
+    /** Parses a reason code, ignoring case. */
     static final class CodeConverter implements ITypeConverter<String> {
         private static final Pattern CODE = Pattern.compile("[A-Z][A-Z_]*");
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that runs one part until it is told to stop. */
+/** Base class of commands that run one server until it receives a stop signal. */
 abstract class ServerCommand implements Callable<Integer> {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
@@ -33,10 +33,10 @@ abstract class ServerCommand implements Callable<Integer> {
         this.launcher = launcher;
     }
 
-    /** Begins to start it. */
+    /** Starts the server asynchronously. */
     abstract Starting start(ProcessLauncher with);
 
-    /** Its name in messages. */
+    /** Returns the server's name for messages. */
     abstract String what();
 
     @Override

@@ -14,24 +14,25 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A configuration file, and the command that it is for. */
+/** The arguments of the {@code config} commands: a configuration file, and the command that it belongs to. */
 final class ServerSettings {
     private static final List<String> COMMANDS = List.of("coordinator", "agent", "quickstart");
 
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "YAML file of settings. Default: that of SLOTKEEPER_CONFIG, else none.")
+            description = "YAML configuration file. Default: SLOTKEEPER_CONFIG, if set.")
     Path file;
 
     @Option(
             names = "--for",
             paramLabel = "COMMAND",
             description =
-                    "The command that reads it: coordinator, agent or quickstart. Default: the one that knows most of its keys.")
+                    "Command that reads the file: coordinator, agent or quickstart. Default: the one that"
+                        + " matches most keys.")
     String command;
 
-    /** What a server command would run with. */
+    /** A server command with its loaded configuration. */
     record Loaded(CommandLine command, ConfigFile file, ConfiguredDefaults defaults) {
         List<OptionSpec> options() {
             return defaults.settings(command.getCommandSpec());
@@ -51,7 +52,7 @@ final class ServerSettings {
         if (command != null && !COMMANDS.contains(command)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--for '" + command + "' reads no settings: use " + String.join(", ", COMMANDS) + ".");
+                    "--for '" + command + "' is not a server command: use " + String.join(", ", COMMANDS) + ".");
         }
         return Optional.ofNullable(command)
                 .or(() -> COMMANDS.stream()

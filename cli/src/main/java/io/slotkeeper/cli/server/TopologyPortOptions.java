@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How a coordinator serves clients of Redis Cluster and of Sentinel. */
+/** The flags for the topology port, on which a coordinator serves Redis Cluster and Sentinel clients. */
 final class TopologyPortOptions {
     private static final String NO_PASSWORDS = "none";
 
@@ -21,8 +21,8 @@ final class TopologyPortOptions {
             paramLabel = "PORT",
             converter = PortConverter.OrOff.class,
             description =
-                    "Tells clients of Redis Cluster and of Sentinel where the nodes are, in the Redis protocol; 0: none."
-                            + " Without it: 26379, or none while that is taken.")
+                    "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
+                        + " Default: 26379, if free.")
     Integer topologyPort;
 
     @Option(
@@ -31,36 +31,35 @@ final class TopologyPortOptions {
             defaultValue = "0",
             converter = PortConverter.OrOff.class,
             description =
-                    "The same for clients that reach the nodes at their outside addresses (agent --outside); 0: none."
-                            + " Default: ${DEFAULT-VALUE}.")
+                    "Topology port that returns the nodes' --outside addresses; 0 disables it."
+                        + " Default: ${DEFAULT-VALUE}.")
     int topologyOutsidePort;
 
     @Option(
             names = "--topology-passwords",
             paramLabel = "FILE|none",
             description =
-                    "Holds the passwords that clients of the topology port may show, one in a line: those of the nodes. Of a"
-                            + " directory every file counts. none: nobody is asked. Without it: a token of --api-tokens-file,"
-                            + " if there is one.")
+                    "File or directory with the Redis passwords that the topology port accepts, one per"
+                        + " line; none disables AUTH. Default: the tokens of --api-tokens-file, if set.")
     String topologyPasswords;
 
     @Option(
             names = "--topology-cert-file",
             paramLabel = "FILE",
             description =
-                    "PEM file with the certificate that clients of the topology port are shown; for nodes with TLS.")
+                    "Certificate (PEM) of the topology port, for clusters that use TLS.")
     Path topologyCertFile;
 
     @Option(
             names = "--topology-key-file",
             paramLabel = "FILE",
-            description = "PEM file with the private key of that certificate, without a password.")
+            description = "Unencrypted private key (PEM) for --topology-cert-file.")
     Path topologyKeyFile;
 
     /**
-     * Refuses files that cannot be meant, before anything is started.
+     * Validates the files before anything starts, and returns the topology port settings.
      *
-     * @param api how the other interfaces are guarded
+     * @param api the access settings of the other APIs, whose tokens apply if no passwords are configured
      */
     TopologyOptions options(AccessOptions api) {
         PemFiles.checkPair("--topology-cert-file", topologyCertFile, "--topology-key-file", topologyKeyFile);
@@ -86,7 +85,7 @@ final class TopologyPortOptions {
                     ExitCode.USAGE,
                     "--topology-passwords " + passwords + " cannot be read ("
                             + e.getClass().getSimpleName()
-                            + "). It must name a file that this user may read, or be none.",
+                            + "). Specify a file that this user can read, or none.",
                     e);
         }
     }

@@ -4,7 +4,7 @@ import io.slotkeeper.cli.config.ConstantConverter;
 import io.slotkeeper.core.options.WriteSafety;
 import picocli.CommandLine.Option;
 
-/** What stops a primary that is cut off. */
+/** The {@code --write-safety} flag, which selects what fences an isolated primary. */
 public final class WriteSafetyOption {
     @Option(
             names = "--write-safety",
@@ -12,20 +12,21 @@ public final class WriteSafetyOption {
             defaultValue = "lease",
             converter = Converter.class,
             description =
-                    "What stops a primary that is cut off. lease: its agent. strict: the server itself too, about 2 s"
-                            + " after it last heard a replica, even if its agent died in the same moment; writes then pause for an"
-                            + " instant when the only replica is lost. The same on all coordinators. Default: ${DEFAULT-VALUE}.")
+                    "What fences an isolated primary; use the same value on all coordinators. lease: its"
+                        + " agent; strict: also min-replicas-to-write, which acts after about 2 s even without"
+                        + " the agent, but pauses writes briefly if the only replica is lost."
+                        + " Default: ${DEFAULT-VALUE}.")
     WriteSafety value;
 
-    /** As chosen. */
+    /** Returns the selected mode. */
     public WriteSafety value() {
         return value;
     }
 
-    /** By the name on the command line. */
+    /** Parses {@code --write-safety}. */
     static final class Converter extends ConstantConverter<WriteSafety> {
         Converter() {
-            super(WriteSafety.class, "is no write safety");
+            super(WriteSafety.class, "is not a write safety mode");
         }
     }
 }
