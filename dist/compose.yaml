@@ -1,12 +1,12 @@
-# Three shards with one replica each, and three coordinators, on one machine. In the directory above:
+# Three shards with one replica each, and three coordinators, on one machine. Run these commands in the repository root:
 #
 #   ./mvnw -pl dist -am -DskipTests package
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml exec c1 slotkeeper status
 #
-# Each node is a host (h1 to h6) on which a redis-server and its agent run, as in production: they share its address and its processes,
-# so that the agent sees a server die and can end one that hangs. Nodes tell clients their addresses, so these are fixed; on Linux a client
-# on this machine reaches them. This setup uses no certificates or tokens; docs/production.md covers shared networks.
+# As in production, each redis-server and its agent run on one host (h1 to h6). They share its network and PID namespaces, so that the
+# agent can detect a crash and kill a hung server. The addresses are fixed, because nodes announce them to clients. On Linux, a client
+# on this machine can reach them. This setup uses no certificates or tokens; docs/production.md covers shared networks.
 name: slotkeeper
 
 x-host: &host

@@ -1,4 +1,4 @@
-# One image for each part; --target says which: agent, coordinator or operator. Build first: ./mvnw -pl dist -am -DskipTests package
+# Select the image with --target: agent, coordinator or operator. Build the packages first: ./mvnw -pl dist -am -DskipTests package
 #
 #   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.3.0 .
 FROM eclipse-temurin:17-jre AS base
@@ -7,14 +7,14 @@ ENV SLOTKEEPER_CACHE_DIR=/var/cache/slotkeeper
 RUN ln -s /opt/slotkeeper-*/bin/slotkeeper /usr/local/bin/slotkeeper && install -d -o 999 -g 999 /data
 
 FROM base AS agent
-# Notes its classes: it starts in half the time.
-RUN slotkeeper rehearse agent
-# As in the Redis images: agent and server must be of one user, so that the agent can end a hung server.
+# The CDS archive halves the start time.
+RUN slotkeeper build-cds agent
+# The same user as in the Redis images, so that the agent can kill a hung server.
 USER 999:999
 ENTRYPOINT ["slotkeeper", "agent"]
 
 FROM base AS coordinator
-RUN slotkeeper rehearse coordinator
+RUN slotkeeper build-cds coordinator
 USER 999:999
 ENTRYPOINT ["slotkeeper", "coordinator"]
 

@@ -1,36 +1,38 @@
-# Settings of the Slotkeeper agents on this host, one beside every Redis node. Every flag of `slotkeeper agent --help` is a key, without its dashes.
-# After a change: slotkeeper config check --for agent /etc/slotkeeper/agent.yaml
+# Settings of the Slotkeeper agents on this host. Each Redis node has its own agent.
+# Every flag in `slotkeeper agent --help` is a valid key, without the leading dashes.
+# Validate changes with: slotkeeper config check --for agent /etc/slotkeeper/agent.yaml
 #
-# The service slotkeeper-agent@NAME gives each agent its name. What differs between the agents of one host stands in /etc/slotkeeper/agent-NAME.env:
+# The service slotkeeper-agent@NAME runs the agent NAME. Put per-agent settings in /etc/slotkeeper/agent-NAME.env:
 #   SLOTKEEPER_REDIS=10.0.0.1:6380
 #   SLOTKEEPER_CLUSTER_PORT=5712
 
-# Default of the service; it is given by --name there.
+# The systemd service overrides this with --name.
 name: a1
 
-# The node.
+# The address of the Redis node.
 redis: 127.0.0.1:6379
 
-# The address by which coordinators and other agents reach this host.
+# The address at which coordinators and other agents reach this host.
 host: 127.0.0.1
 
-# The coordinators.
+# The coordinators, each as HOST:CLUSTER_PORT.
 seeds:
   - 127.0.0.1:5701
 # - 10.0.0.2:5701
 # - 10.0.0.3:5701
 
-# By these agents and coordinators know each other; `slotkeeper certs` makes them. The user `redis` must be able to read the key.
+# Mutual TLS between agents and coordinators. Create the files with `slotkeeper certs`.
+# The user `redis` must be able to read the key.
 # cluster-ca-file: /etc/slotkeeper/ca.crt
 # cluster-cert-file: /etc/slotkeeper/agent.crt
 # cluster-key-file: /etc/slotkeeper/agent.key
 
-# Health and metrics, with the tokens of the coordinators.
+# The port for health and metrics. /metrics can use the coordinators' token file.
 # http-port: 8081
 # api-tokens-file: /etc/slotkeeper/tokens
 
-# Failure domain: a primary and its replicas are spread over zones.
+# The failure domain. A primary and its replicas are spread across zones.
 # zone: a
 
-# If the node wants a password. The user `redis` must be able to read the file.
+# The password, if the node requires one. The user `redis` must be able to read the file.
 # redis-password-file: /etc/slotkeeper/redis-password

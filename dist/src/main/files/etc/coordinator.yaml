@@ -1,43 +1,46 @@
-# Settings of a Slotkeeper coordinator. Every flag of `slotkeeper coordinator --help` is a key, without its dashes.
-# After a change: slotkeeper config check /etc/slotkeeper/coordinator.yaml
+# Settings of a Slotkeeper coordinator.
+# Every flag in `slotkeeper coordinator --help` is a valid key, without the leading dashes.
+# Validate changes with: slotkeeper config check /etc/slotkeeper/coordinator.yaml
 
-# Unique among the coordinators.
+# The name of this coordinator. It must be unique.
 id: c1
 
-# Holds the log. On a disk of its own it is not disturbed by Redis' files.
+# The directory for the Raft log. A separate disk keeps RDB and AOF writes from delaying the log.
 data-dir: /var/lib/slotkeeper/coordinator
 
-# The address by which the others reach this host. Beyond this machine give certificates and tokens: without them whoever reaches the ports may change the cluster.
+# The address at which agents and other coordinators reach this host. For any address other than loopback, configure
+# certificates and tokens. Without them, anyone who reaches the ports can change the cluster.
 host: 127.0.0.1
 
-# By these agents and coordinators know each other; `slotkeeper certs` makes them. The user `slotkeeper` must be able to read the key.
+# Mutual TLS between agents and coordinators. Create the files with `slotkeeper certs`.
+# The user `slotkeeper` must be able to read the key.
 # cluster-ca-file: /etc/slotkeeper/ca.crt
 # cluster-cert-file: /etc/slotkeeper/c1.crt
 # cluster-key-file: /etc/slotkeeper/c1.key
 
-# Where coordinators are found: the same lines on all hosts.
+# The coordinators, each as HOST:CLUSTER_PORT. Use the same list on all hosts.
 seeds:
   - 127.0.0.1:5701
 # - 10.0.0.2:5701
 # - 10.0.0.3:5701
 
-# The group, for 3 or 5 coordinators: the same lines on all hosts.
+# The Raft group, for 3 or 5 coordinators. Use the same list on all hosts.
 # peers:
 #   - c1=10.0.0.1:6701
 #   - c2=10.0.0.2:6701
 #   - c3=10.0.0.3:6701
 
-# The cluster that is formed of fresh nodes.
+# The size of the cluster to form from empty nodes.
 shards: 3
 replicas: 1
 
-# For a Redis Cluster that runs already: nothing is formed, and no node touched, until `slotkeeper adopt`.
+# For an existing Redis Cluster: form no cluster, and change no node until `slotkeeper adopt`.
 # adopt: yes
 
-# Who is told of failovers and the like; the file holds the address of a webhook.
+# Notifications about failovers and other events. The file contains a webhook URL.
 # notify-url-file: /etc/slotkeeper/webhook
 
-# Tokens for REST, and TLS.
+# Tokens and TLS for the REST API.
 # api-tokens-file: /etc/slotkeeper/tokens
 # api-cert-file: /etc/slotkeeper/api.crt
 # api-key-file: /etc/slotkeeper/api.key

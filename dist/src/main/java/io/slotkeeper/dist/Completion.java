@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Scripts by which shells complete commands, flags and file names. Stateless. */
+/** Generates shell completion scripts for commands, flags and file names. */
 final class Completion {
     private Completion() {}
 
@@ -101,7 +101,7 @@ final class Completion {
                 .collect(Collectors.joining(" "));
     }
 
-    /** A command of one word has anything behind it. */
+    /** Returns the pattern suffix that lets a one-word command match any second word. */
     private static String rest(Reference command) {
         return command.name().contains(" ") ? "" : "\" \"*";
     }

@@ -15,11 +15,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/** Files as they are to be installed. Of one build all bytes are the same, whenever and by whomever it is made. Used by one thread. */
+/**
+ * A tree of files to install. Its archives are reproducible: the bytes do not depend on the build time or user. Not
+ * thread-safe.
+ */
 final class FileTree {
     static final int PROGRAM = 0755;
     static final int TEXT = 0644;
-    /** The time of all files, so that the same sources give the same bytes. */
+    /** The modification time of all files, fixed so that the build is reproducible. */
     static final long MODIFIED_MILLIS = Instant.parse("2026-11-22T00:00:00Z").toEpochMilli();
 
     private final SortedMap<String, Entry> entries = new TreeMap<>();
@@ -49,13 +52,13 @@ final class FileTree {
         return add(path, mode, Files.readAllBytes(from));
     }
 
-    /** A symbolic link. */
+    /** Adds a symbolic link. */
     FileTree link(String path, String target) {
         entries.put(path, new Entry(0777, new byte[0], target));
         return this;
     }
 
-    /** All of another tree below a directory. */
+    /** Adds all files of another tree under a path prefix. */
     FileTree addAll(FileTree other, String below) {
         other.entries.forEach((path, entry) -> entries.put(below + path, entry));
         return this;

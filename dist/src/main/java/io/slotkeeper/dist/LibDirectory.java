@@ -44,7 +44,7 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
         lib.files().addAll(lib.operatorFiles(), "").replace(lib.module.resolve("target/lib"));
     }
 
-    /** Everything except the operator. */
+    /** Returns all files except the libraries of the Kubernetes operator. */
     FileTree files() throws IOException {
         String classPath = Stream.concat(
                         libraries.stream().map(Library::file),

@@ -20,7 +20,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** A jar of the class path, with its Maven coordinates. */
 record Library(String group, String artifact, String version, Path jar) {
-    /** The embedded server is the only jar that is changed: its programs for Windows and 32-bit systems are left out. */
+    /** The only jar that is modified: its binaries for Windows and 32-bit systems are removed. */
     private static final String EMBEDDED_SERVER = "embedded-redis";
 
     private static final Pattern UNSUPPORTED_PROGRAM = Pattern.compile(".*\\.exe|redis-server-.*-(386|windows-.*)");
@@ -73,12 +73,12 @@ record Library(String group, String artifact, String version, Path jar) {
         }
         if (!licences.containsKey(group)) {
             throw new IllegalStateException(
-                    group + " has no licence in licences.properties: look it up before it is shipped");
+                    group + " has no licence in licences.properties; add it before shipping the library");
         }
         return licences.getProperty(group);
     }
 
-    /** The licence and notice files in the jar, by name. */
+    /** Returns the licence and notice files in the jar, by name. */
     Map<String, byte[]> notices() throws IOException {
         Map<String, byte[]> notices = new TreeMap<>();
         try (ZipFile in = ZipFile.builder().setPath(jar).get()) {

@@ -3,11 +3,11 @@ package io.slotkeeper.dist;
 import io.slotkeeper.commandline.ExitCode;
 import java.util.List;
 
-/** Manual pages of section 1, made of what the commands say of themselves. Stateless. */
+/** Generates section 1 manual pages from the commands' help texts. */
 final class ManualPages {
     private ManualPages() {}
 
-    /** The page of {@code slotkeeper} itself: all commands in one line each. */
+    /** Returns the page for {@code slotkeeper} itself, with one line per command. */
     static String overview(List<Reference> all, String version) {
         StringBuilder page = head("slotkeeper", "Control plane for sharded Redis", version);
         page.append(".SH SYNOPSIS\n.B slotkeeper\n.I COMMAND\n[flags]\n.SH COMMANDS\n");
@@ -39,7 +39,7 @@ final class ManualPages {
         return end(page, "slotkeeper(1)");
     }
 
-    /** The name of a page, without its section. */
+    /** Returns the name of a command's page, without the section. */
     static String file(Reference command) {
         return "slotkeeper-" + command.name().replace(' ', '-');
     }
@@ -68,7 +68,7 @@ final class ManualPages {
         return page.append(".SH SEE ALSO\n").append(escape(others)).append('\n').toString();
     }
 
-    /** A line that begins with a dot or a quote would be an order to the formatter. */
+    /** Escapes text for roff, which treats a line that starts with a dot or a quote as a request. */
     private static String escape(String text) {
         String escaped = text.replace("\\", "\\e").replace("-", "\\-");
         return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;

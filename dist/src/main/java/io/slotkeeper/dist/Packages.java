@@ -12,14 +12,16 @@ import java.util.Set;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 
 /**
- * Makes what is installed, at the end of the build:
+ * Builds the distribution packages at the end of the build.
  *
- * <pre>
- * slotkeeper-VERSION.tar.gz      bin, lib, etc, share: to be unpacked anywhere
- * slotkeeper_VERSION_all.deb     the same below /usr/share/slotkeeper, with units, settings, manual pages and completion in their places;
- *                                this class writes its contents to debian-data.tar, and jdeb packs them
- * slotkeeper-kubernetes-VERSION.tar.gz   what images have besides: to be unpacked over the first
- * </pre>
+ * <ul>
+ *   <li>{@code slotkeeper-VERSION.tar.gz}: bin, lib, etc and share, to unpack anywhere.
+ *   <li>{@code slotkeeper_VERSION_all.deb}: the same program under /usr/share/slotkeeper, with systemd units,
+ *       configuration files, manual pages and shell completion in their standard locations. This class writes the
+ *       contents to debian-data.tar, and jdeb packs them.
+ *   <li>{@code slotkeeper-kubernetes-VERSION.tar.gz}: the additional files for container images, to unpack over the
+ *       first archive.
+ * </ul>
  */
 public final class Packages {
     private static final String HOME = "usr/share/slotkeeper/";
@@ -44,7 +46,7 @@ public final class Packages {
                 .toList();
     }
 
-    /** Arguments: directory of this module, version. */
+    /** Builds the packages. The arguments are the directory of this module and the version. */
     public static void main(String[] args) throws IOException {
         new Packages(Path.of(args[0]), args[1]).make();
     }
@@ -88,7 +90,7 @@ public final class Packages {
                 .addAll(lib.operatorFiles(), "lib/");
     }
 
-    /** The CycloneDX plugin does not run when Maven is offline. */
+    /** Returns a module's SBOM, or no files after an offline build, in which the CycloneDX plugin does not run. */
     private FileTree sbom(String ofModule, String path) throws IOException {
         Path file = repository(ofModule + "/target/bom.json");
         if (Files.notExists(file)) {
@@ -100,7 +102,8 @@ public final class Packages {
 
     private String licences() throws IOException {
         StringBuilder text = new StringBuilder(
-                "The libraries that come with Slotkeeper, and their licences (SPDX). Their own notices are in the folder notices.\n\n");
+                "The libraries bundled with Slotkeeper, and their licences (SPDX). Their notice files"
+                        + " are in the notices folder.\n\n");
         for (Library library : lib.libraries()) {
             text.append(library.group() + ":" + library.artifact() + " " + library.version() + "  " + library.licence()
                     + "\n");

@@ -9,17 +9,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * One command as it describes itself, for manual pages and completion.
+ * The help of one command, for manual pages and shell completion.
  *
- * @param name without {@code slotkeeper}; some have two words
- * @param text one sentence or more
+ * @param name the command name without {@code slotkeeper}; some names have two words
+ * @param text the description, one or more sentences
  */
 record Reference(String name, String text, List<Flag> flags, List<String> parameters) {
     /**
      * An option.
      *
-     * @param names {@code --config}, and a short one before it if there is one
-     * @param value what stands behind it; empty for a switch
+     * @param names the long name such as {@code --config}, preceded by the short name if there is one
+     * @param value the parameter label; empty for a boolean flag
      */
     record Flag(List<String> names, String value, String text) {
         boolean isFile() {
@@ -69,7 +69,7 @@ record Reference(String name, String text, List<Flag> flags, List<String> parame
                 .replace("%%", "%");
     }
 
-    /** The first sentence. */
+    /** Returns the first sentence of the description. */
     String summary() {
         return firstSentence(text);
     }
@@ -79,7 +79,10 @@ record Reference(String name, String text, List<Flag> flags, List<String> parame
         return (end < 0 ? text : text.substring(0, end)).replaceFirst("\\.$", "");
     }
 
-    /** What may stand behind its name: flags, and the second words of commands that begin alike. */
+    /**
+     * Returns the words that may follow the command name: its flags, and the second words of commands that start with
+     * this name.
+     */
     Stream<String> next(List<Reference> all) {
         return Stream.concat(
                 all.stream().filter(other -> other.name.startsWith(name + " ")).map(other -> other.name

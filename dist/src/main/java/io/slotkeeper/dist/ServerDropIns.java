@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class ServerDropIns {
     private ServerDropIns() {}
 
-    /** File contents by name. */
+    /** Returns the contents of the drop-ins by file name. */
     static SortedMap<String, String> render(String template) {
         SortedMap<String, String> files = new TreeMap<>();
         for (String server : List.of("redis", "valkey")) {
